@@ -11,13 +11,15 @@ public static class CaptureLabel
     /// <summary>The reserved label under which each program step's output folder is stored, by step id.</summary>
     internal const string Exports = "_exports";
 
-    /// <summary>Holds what each node printed in trial starts and offline commands.</summary>
+    /// <summary>The label for the nodes' output from trial starts and offline commands.</summary>
     internal const string Starts = "_starts";
 
-    /// <summary>What a program printed. Its path is relative to the run's folder.</summary>
+    /// <summary>The label for a program step's console output. Paths are relative to the run's folder.</summary>
     internal const string Printed = "_printed";
 
-    /// <summary>Replies, which may hold values but no secret. Paths are relative to the run's folder.</summary>
+    /// <summary>
+    /// The label for recorded replies, which may hold values but no secret. Paths are relative to the run's folder.
+    /// </summary>
     internal const string Replies = "_replies";
 
     /// <summary>The label prefix of a cluster's last capture before a restored cluster replaces it.</summary>

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal sealed class CatchUps(List<Attempt> attempts)
 {
-    /// <summary>The limit of the checker <c>live</c>, in nanoseconds.</summary>
+    /// <summary>The timeout of the <c>live</c> checker, in nanoseconds.</summary>
     private const long Limit = 20_000_000_000;
 
     private readonly ILookup<(string? Key, OperationValue Value), long> _writes = attempts
@@ -19,8 +19,8 @@ internal sealed class CatchUps(List<Attempt> attempts)
     public static CatchUps Of(RunEvidence evidence) => evidence.GetOrCreate(() => new CatchUps(evidence.Attempts));
 
     /// <summary>
-    /// Each node's first reply that shows a write which began after a moment. A node that gives none within the limit
-    /// is left out: it is stuck, not slow.
+    /// Returns each node's first reply that reflects a write invoked after the given time. Nodes with none within the
+    /// timeout are omitted as stuck.
     /// </summary>
     public IEnumerable<Operation> Find(long after, ImmutableArray<string> commands) => attempts
         .TakeWhile(one => one.Completion.Time <= after + Limit)

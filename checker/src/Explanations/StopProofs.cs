@@ -166,7 +166,10 @@ internal static partial class StopProofs
             DiskWalk.Entries(disk, new AuditNotes(), _ => { }).Committed > acknowledged;
     }
 
-    /// <summary>A log is only appended to, so a later one still tells, until its first segment is deleted.</summary>
+    /// <summary>
+    /// Checks whether the node's WAL has a snapshot above its commit index; null if unknown. A later capture suffices
+    /// until the first segment is deleted.
+    /// </summary>
     private static bool? HasSnapshotAboveCommit(StoppedNode node, RunRecord group)
     {
         if (node.FindDisk(group) is not { } disk)
@@ -178,7 +181,7 @@ internal static partial class StopProofs
         return log.HasSnapshotAboveCommit ? true : isWhole || !node.RanBefore(disk) ? false : null;
     }
 
-    /// <summary>False only if every group rules it out.</summary>
+    /// <summary>Checks whether a condition holds in any Raft group, using three-valued logic.</summary>
     private static bool? InAnyGroup(StoppedNode node, Func<RunRecord, bool?> holds) =>
         node.Groups.All.Aggregate((bool?)false, (any, group) => any | holds(group.Run));
 

@@ -105,7 +105,9 @@ internal static class TriggerEvents
             new TriggerWindow([line.Node], line.Time - Parameters.ToNanoseconds(1), line.Time) { Key = line.Key });
     }
 
-    /// <summary>The history lacks the requests of setups, probes and programs. A crash's stack shows any.</summary>
+    /// <summary>
+    /// Finds matching requests in crash stack traces, since the history omits those of setups, probes and programs.
+    /// </summary>
     private static IEnumerable<TriggerWindow> FindInStacks(IssueTrigger trigger, RunEvidence evidence) =>
         from stop in evidence.GetOrCreate(() => NodeStops.Of(evidence.Run).ToList())
         where stop.Error.Handlers.Any(handler =>

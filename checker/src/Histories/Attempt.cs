@@ -12,7 +12,7 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     /// <summary>The time from invocation to completion, in nanoseconds.</summary>
     public long Latency => Completion.Time - Invocation.Time;
 
-    /// <summary>How many requests of a failed sequence were answered. Its completion ends at the next one.</summary>
+    /// <summary>The number of requests answered before a sequence failed; 0 for other operations.</summary>
     public int AnsweredSteps => HasFailed && Invocation.Function == "sequence" && Completion.Value != Invocation.Value
         ? Math.Max(0, Completion.Value.Count - 1)
         : 0;

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// Keeps the output of trial starts and offline commands for the search for secrets. It is apart from the node's log,
-/// in which an intended refusal would look like a failure.
+/// Stores the output of trial starts and offline commands for secret scanning. In the node's own log, an expected
+/// refusal would look like a failure.
 /// </summary>
 internal static class TrialLog
 {

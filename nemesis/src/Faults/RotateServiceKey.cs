@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Data keys that an older version of the KEK wrapped must still open at the next start.</summary>
+/// <summary>Rotates the key service's KEK. Previously wrapped data keys must still unwrap at the next start.</summary>
 internal sealed record RotateServiceKey : KeyServiceFault<ServiceKeyRotated>
 {
     public override string Name => "rotate-service-key";

@@ -13,8 +13,8 @@ internal static class Leadership
     private static readonly TimeSpan ReconnectTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// Makes a node lead that may just have been cut off. After dropped packets, each direction of its link may need
-    /// many seconds to reconnect. A transfer blocks writes, so none is tried before the node has caught up.
+    /// Transfers leadership to a node once it has caught up, since a transfer blocks writes. Reconnecting after a
+    /// partition can take many seconds.
     /// </summary>
     public static async Task<bool> LeadOnceCaughtUpAsync(
         FaultScene scene, INode node, CancellationToken cancellationToken)

@@ -19,7 +19,7 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     public bool IsTimeout => Loss is "timeout" or "DeadlineExceeded";
 
-    /// <summary>Whether a busy machine or other clients can explain it.</summary>
+    /// <summary>Whether the reply is a failure that overload or contention can explain.</summary>
     public bool MayBeFromLoad =>
         IsLost || IsTurnedAway || (IsError && Overload.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error])));
 

@@ -26,7 +26,7 @@ internal sealed class DifferenceJudge
     /// <summary>Whether a difference fails the comparison, with the approvals taken into account.</summary>
     public Predicate<TwinDifference> Fails { get; init; } = _ => true;
 
-    /// <summary>Gets the first failure as soon as replays have confirmed it, from any thread.</summary>
+    /// <summary>A callback for the first failure that replays confirm, invoked on any thread.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
     public IEnumerable<string> FixedIds =>
@@ -76,11 +76,11 @@ internal sealed class DifferenceJudge
         };
     }
 
-    /// <summary>Whether <see cref="AddExits"/> will fail the comparison.</summary>
+    /// <summary>Checks whether only the candidate hung, or exited without a known cause.</summary>
     public bool HasFailedNode(TwinPair pair) =>
         pair.Hang is not null || pair.CandidateExits.Any(one => FindOpenBug(one.Exit) is null);
 
-    /// <summary>A hang or an unlisted exit of only the candidate fails, even if no replay repeats it.</summary>
+    /// <summary>Reports the candidate's own hangs and unlisted exits as failures, even if not reproducible.</summary>
     public TwinReport AddExits(TwinReport report, TwinPair pair)
     {
         foreach (var (exit, sequence) in pair.CandidateExits)

@@ -8,13 +8,13 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// Identifies the known issue that a corrected reply fixes, when the model cannot. It looks for an issue whose request
 /// file has a similar request that is wrong on the baseline and right on the candidate.
 /// </summary>
-/// <param name="isReversed">Whether the builds change places, to name a bug that the candidate brings back.</param>
+/// <param name="isReversed">Whether to swap the builds, to identify a reintroduced bug.</param>
 internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isReversed)
 {
     private readonly Dictionary<string, List<int>> _fixedRows = new(StringComparer.Ordinal);
     private List<(string Id, RequestFile File)>? _files;
 
-    /// <summary>The opinion of the referees, with the name of the fixed bug if there is one.</summary>
+    /// <summary>Determines which build's reply is correct, and which known bug it fixes, if any.</summary>
     public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
     {
         suspect = isReversed ? suspect with { Trial = suspect.Trial.Swap() } : suspect;
@@ -24,7 +24,9 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
             : opinion;
     }
 
-    /// <summary>No referee judges some refusals. One is a bug's own if its file names that very error.</summary>
+    /// <summary>
+    /// Checks whether a bug's reproduction names the baseline's exact error, for rejections that no model covers.
+    /// </summary>
     private static bool NamesRefusal(RequestRow row, Suspect suspect) =>
         suspect.Expected.IsError && Names(row, suspect.Actual.Sent.Operation) && row.Wrong is not null
         && row.Check(suspect.Expected.Raw, Placeholders.ShownNamespace) == Verdict.Invalid

@@ -2,19 +2,21 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Sends sequences that differed in a batch, but not alone, together again to the same clusters.</summary>
+/// <summary>
+/// Concurrently replays, on the same clusters, request sequences whose replies differed only in a batch.
+/// </summary>
 internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
 {
-    /// <summary>
-    /// A sign test. It counts rounds and not replies, because one stall of a node spoils many replies at once.
-    /// </summary>
+    /// <summary>The sign test's thresholds, in rounds, because one node stall affects many replies.</summary>
     private const int Hits = 16, MaxMisses = 2;
 
     private const int MaxSuspects = 4, Copies = 4, Neighbours = 8;
 
     private readonly HashSet<RequestTable> _doubted = [];
 
-    /// <param name="suspects">Each has the replies from the batch as the candidate's, beside those alone.</param>
+    /// <param name="suspects">
+    /// The differences between batched replies (as candidate) and isolated replies (as baseline).
+    /// </param>
     public async Task RepeatAsync(List<Suspect> suspects, List<RequestSequence> batch, CancellationToken stop)
     {
         suspects.ForEach(ledger.RecordUnrepeated);
@@ -47,7 +49,9 @@ internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
         }
     }
 
-    /// <summary>The first reply of a batch that differs from the one alone, unless load can explain it.</summary>
+    /// <summary>
+    /// Returns the first difference between batched and isolated replies, unless load can explain it.
+    /// </summary>
     public static Suspect? FindDeparture(Trial alone, List<Reply> together)
     {
         var trial = new Trial(alone.Sequence, alone.Baseline, together);

@@ -33,7 +33,7 @@ internal sealed record Suspect(Trial Trial, int At)
         ? $"{Symptom}: {Subtract(Expected, Actual)} > {Subtract(Actual, Expected)}"
         : Symptom;
 
-    /// <summary>The same for all requests that get one new error in place of one old error, or of a success.</summary>
+    /// <summary>A key that groups requests with the same new or changed error; null without an error.</summary>
     public string? ErrorChange => !Actual.IsError ? null : $"{Sequence.Table.Protocol}: " + (Expected.IsError
         ? $"{Expected.Code} {Subtract(Expected, Actual)} > {Actual.Code} {Subtract(Actual, Expected)}"
         : Actual.Text);

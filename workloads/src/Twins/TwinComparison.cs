@@ -164,7 +164,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         }
     }
 
-    /// <summary>Returns whether all were compared.</summary>
+    /// <summary>Sends sequences in concurrent batches, and returns whether all were compared.</summary>
     /// <param name="name">
     /// The report's label for sequences skipped for lack of time, or null to not report them.
     /// </param>

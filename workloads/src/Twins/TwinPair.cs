@@ -14,7 +14,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     private readonly HashSet<string> _baselineExits = new(StringComparer.Ordinal);
     private readonly List<(NodeError Exit, RequestSequence? Sequence)> _candidateExits = [];
 
-    /// <summary>For each route, what only the candidate has been sent, because the answers were stored.</summary>
+    /// <summary>The sequences, by topology, that the baseline skipped because its replies were cached.</summary>
     private readonly Dictionary<Route, List<(RequestSequence, string)>> _skipped = [];
 
     private int _spaces;
@@ -156,8 +156,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// Sends the baseline what stored answers have spared it, since a reply may depend on all that a node holds.
-    /// Returns whether there was anything to send.
+    /// Sends the baseline the sequences skipped through caching, since replies may depend on all stored data. Returns
+    /// whether there were any.
     /// </summary>
     public async Task<bool> CatchUpAsync(Route route, CancellationToken stop)
     {
@@ -222,7 +222,9 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         return new(sequence, replies[0], replies[1]);
     }
 
-    /// <summary>Load can explain one time-out, so the same nodes are asked again before they are replaced.</summary>
+    /// <summary>
+    /// Records a hang if only the candidate times out again on a retry; load can explain one timeout.
+    /// </summary>
     private async Task RecordHangAsync(List<Trial> trials, CancellationToken stop)
     {
         if (Hang is not null || trials.Exists(trial => trial.Baseline is [.., { IsLost: true }])

@@ -31,7 +31,9 @@ internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
     /// </summary>
     /// <param name="state">The state. A store need not note the index of every entry.</param>
     /// <param name="row">The row's printable key.</param>
-    /// <param name="isAdded">Whether the row is present. A missing one may be lost, so no line is offered.</param>
+    /// <param name="isAdded">
+    /// Whether the row is present. A missing row may be lost data, so no inventory line is suggested.
+    /// </param>
     public bool Explain(ReplicaState state, string row, bool isAdded = false)
     {
         var lines = log.Undecoded.Values.Where(one => !state.IsSnapshot || one.First <= state.Index)

@@ -63,7 +63,9 @@ internal sealed class RowClaims(AuditNotes notes)
         }
     }
 
-    /// <summary>A key can hold data too, so its part after the prefix counts.</summary>
+    /// <summary>
+    /// Adds the size of a row's value and key suffix, which can hold data too, and returns the total.
+    /// </summary>
     private static long AddSize(MetadataSize size, RowSource source, StoredRow row, string prefix) => size.Add(
         (source.Image.QualifiedNode, source.Image.Label, Places.GroupOf(source.File.Path)),
         Encoding.Latin1.GetString(row.Key.Span),

@@ -47,7 +47,7 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         keys.IsDefaultGroup && key.Purpose == KeyPurpose.Storage
         && (_isRotatedAgain ? WasReplacedBefore(key, value) : IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key));
 
-    /// <summary>Whether logs hold both a row's entry and the rotation that replaced its key.</summary>
+    /// <summary>Checks whether the Raft logs hold both a row's entry and the rotation that replaced its key.</summary>
     public bool IsDecidedByLog(KnownKey key, ulong? index) =>
         index is { } at && (rotations.Retired(key, at) ?? rotations.Retired(key, ulong.MaxValue)) is not null;
 

@@ -80,7 +80,9 @@ internal sealed class SkippedEntries(
             Report(store, passed, row, peer.Node);
     }
 
-    /// <summary>An undecoded entry may delete a row, but then no replica that is as far along has that row.</summary>
+    /// <summary>
+    /// Checks whether an undecoded entry may have deleted a row. No replica at the same or a later index may have it.
+    /// </summary>
     private bool MayBeRemoved(ReplicaState state, LoggedRow row) =>
         HeldAt[row].All(index => index < state.Index) && claims.Explain(state, row.Name);
 

@@ -26,7 +26,9 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     /// </summary>
     private const string WriteScript = """rm -f "$2" && umask 077 && printf %s "$1" | base64 -d >"$2" """;
 
-    /// <summary>The Engine unpacks holes as zeros. Where this fails, the files only take more space.</summary>
+    /// <summary>
+    /// The best-effort command that makes restored files sparse again, since Docker unpacks holes as zeros.
+    /// </summary>
     private static readonly string[] DigHoles =
         ["find", NodePaths.Data, "-type", "f", "-size", "+1M", "-exec", "fallocate", "--dig-holes", "{}", ";"];
 

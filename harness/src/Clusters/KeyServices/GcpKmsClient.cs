@@ -44,7 +44,7 @@ internal sealed class GcpKmsClient : KeyServiceClient
 
     public static long Crc32C(ByteString bytes) => ~bytes.Aggregate(uint.MaxValue, BitOperations.Crc32C);
 
-    /// <summary>The emulator makes a new version the primary one at once.</summary>
+    /// <summary>Creates a key version, which the emulator immediately makes primary.</summary>
     private protected override Task AddVersionAsync() =>
         _kms.Value.CreateCryptoKeyVersionAsync(_key, new CryptoKeyVersion(), _settings);
 

@@ -16,7 +16,7 @@ internal static class ProcessGroup
 
     private static readonly TimeSpan SweepInterval = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Both outputs go to one file, which is cut off at a limit.</summary>
+    /// <summary>Runs a program, writing stdout and stderr to one size-limited log.</summary>
     public static async Task<(int Code, string? LastLine, bool IsLogCut)> RunAsync(
         ProcessCommand command, string logPath, CancellationToken stop)
     {
@@ -40,7 +40,10 @@ internal static class ProcessGroup
         }
     }
 
-    /// <summary>If the suite is killed, the kernel ends only the program. This watchdog then ends the rest.</summary>
+    /// <summary>
+    /// Returns a watchdog script that kills the program's descendants. If the suite dies, the kernel kills only the
+    /// program.
+    /// </summary>
     private static string Watch(string tag) => $"""
         (
             while kill -0 $$; do sleep 1; done

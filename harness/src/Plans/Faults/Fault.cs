@@ -103,7 +103,7 @@ public abstract record Fault
     /// </summary>
     internal virtual bool IsHarmless => false;
 
-    /// <summary>Whether it excuses no failed request by itself.</summary>
+    /// <summary>Whether requests must still succeed during this fault.</summary>
     internal virtual bool ExpectsService => Group == FaultGroup.Clients;
 
     internal bool RunsAlone => Traits.HasFlag(FaultTraits.RunsAlone);

@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
-/// <summary>The faults that a node never meets unaided while a workaround is in use.</summary>
+/// <summary>Identifies faults whose effects a known-issue workaround masks.</summary>
 internal static class AlteredFaults
 {
-    /// <summary>How many faults of a scenario an avoidance would remove, or help the node through.</summary>
+    /// <summary>Counts the plan's faults that an avoidance would remove or mask with a workaround.</summary>
     public static int Count(Plan plan, Avoidance avoidance)
     {
         var widened = avoidance with { Faults = avoidance.Faults.AddRange(avoidance.Workarounds.SelectMany(List)) };

@@ -32,7 +32,9 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The folders that were merged; empty if it was not merged.</summary>
     internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
 
-    /// <summary>What its stages have stored. Any run can show that a fixed bug is back.</summary>
+    /// <summary>
+    /// The stages' stored results. Always includes fixed bugs, since any run can reveal a regression.
+    /// </summary>
     internal ImmutableArray<IStageResult> Stages { get; init; } = [new FixedBugsResult([])];
 
     internal List<StageReport> StageReports =>

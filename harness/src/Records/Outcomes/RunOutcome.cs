@@ -37,7 +37,7 @@ public sealed record RunOutcome(OutcomeReason Reason)
     };
 
     /// <summary>
-    /// The first inconclusive finding that neither load nor an accepted bug explains. No other run can clear it.
+    /// The first inconclusive finding that neither machine load nor an accepted bug explains. Retries cannot clear it.
     /// </summary>
     internal Finding? LastingDoubt { get; init; }
 

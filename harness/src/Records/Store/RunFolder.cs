@@ -68,7 +68,7 @@ public sealed record RunFolder(string Root)
 
     public string Capture(string label, string id) => Path.Combine(Captures, label, id);
 
-    /// <summary>The log or the input of a scenario's call or program.</summary>
+    /// <summary>Returns the path of a scenario step's log or input file.</summary>
     internal string StepFile(string id, string extension) => Path.Combine(Root, "steps", $"{id}.{extension}");
 
     /// <summary>

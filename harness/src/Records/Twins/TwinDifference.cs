@@ -23,7 +23,7 @@ internal sealed record TwinDifference(
     /// <summary>The known bug that this difference fixes. Such a change needs no approval.</summary>
     public string? Fixes { get; init; }
 
-    /// <summary>The bug that is marked as fixed, and whose wrong answer is back. It cannot be approved.</summary>
+    /// <summary>The fixed bug that this difference reintroduces. Such a difference cannot be approved.</summary>
     public string? Returns { get; init; }
 
     /// <summary>The other operations whose errors changed in the same way.</summary>
@@ -51,7 +51,7 @@ internal sealed record TwinDifference(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsApproved { get; init; }
 
-    /// <summary>Whether <see cref="Requests"/> are the steps of a life, none of which can be left out.</summary>
+    /// <summary>Whether <see cref="Requests"/> is a minimal sequence of node lifecycle steps.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfLife { get; init; }
 

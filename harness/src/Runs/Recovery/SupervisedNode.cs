@@ -32,7 +32,7 @@ internal sealed class SupervisedNode(INode node)
     /// <summary>Whether the node was wiped and has not been started since.</summary>
     public bool IsBlank { get; set; }
 
-    /// <summary>Whether it stopped unexpectedly, and has been neither captured nor started since.</summary>
+    /// <summary>Whether the node stopped unexpectedly, with no disk capture or restart since.</summary>
     public bool NeedsCapture { get; set; }
 
     /// <summary>Whether the node's files are unmodified by faults.</summary>

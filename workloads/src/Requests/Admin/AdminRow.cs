@@ -23,7 +23,9 @@ internal static partial class AdminRow
 
     public static bool BeginsLife(Request row) => row.Operation == Start && Life.Worlds.Contains(row.Arguments);
 
-    /// <summary>Returns the life after a row, or null if the row is not part of one.</summary>
+    /// <summary>
+    /// Starts or extends a node lifecycle sequence with a request; null if the request belongs to none.
+    /// </summary>
     /// <exception cref="FormatException">The row cannot follow that life.</exception>
     public static Life? Continue(Life? life, Request row) => (row.Operation, life) switch
     {

@@ -88,7 +88,7 @@ internal sealed class ReflectiveClient
         return _schema.Methods.Keys.Where(name => !name.StartsWith("grpc.", StringComparison.Ordinal));
     }
 
-    /// <summary>Copies a reply of a method, and adds the fields that protobuf does not send.</summary>
+    /// <summary>Copies a reply, adding the default-valued fields that protobuf omits.</summary>
     public JsonNode WithDefaults(string method, JsonNode reply) =>
         _schema.AddDefaults(_schema.Methods[method].OutputType, reply.DeepClone());
 

@@ -30,7 +30,9 @@ internal static class BareStreams
         return found;
     }
 
-    /// <summary>Tries deflate at every offset of a binary file's beginning; too slow for whole disks.</summary>
+    /// <summary>
+    /// Searches the first 4 KiB of a binary file for raw deflate streams. This is too slow for whole disks.
+    /// </summary>
     public static void FindAfterHeader(ReadOnlySpan<byte> text, List<(int Offset, Packing Packing)> found)
     {
         const int LongestHeader = 4096;

@@ -100,7 +100,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
     }
 
     /// <summary>
-    /// Whether a sequence rightly did not find its table, because the creation just before was acknowledged although
+    /// Checks whether a DynamoDB table was not found because the preceding <c>CreateTable</c> was acknowledged although
     /// its write failed.
     /// </summary>
     public bool MissedTable(Attempt attempt, Predicate<string> accepts)

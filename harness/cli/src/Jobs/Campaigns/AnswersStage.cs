@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Compares answers or runs lives, in one shard of a campaign.</summary>
+/// <summary>
+/// The campaign stage that compares two clusters' responses, or tests sequences of admin calls, restarts and damage.
+/// </summary>
 internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 {
     private readonly Lock _recording = new();
@@ -21,8 +23,8 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 
     public TimeSpan Duration => request.LivesDuration + (request.IsLivesOnly ? TimeSpan.Zero : request.Duration);
 
-    /// <summary>What the campaign compares, in whichever shard; null for nothing.</summary>
-    /// <param name="asked">What the options say.</param>
+    /// <summary>Returns the campaign's response comparison, regardless of shard; null for none.</summary>
+    /// <param name="asked">The comparison that the options specify.</param>
     public static TwinRequest? Choose(CampaignOrder order, TwinRequest asked) =>
         asked is { Base: null, Settings.Unencrypted: true } ? null : Adjust(order, asked with
         {

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Gives a pull request of elastickv the shipped list, whose workarounds keep its nodes alive.</summary>
+/// <summary>
+/// Detects whether the base build is elastickv, and if so selects the shipped known issues, whose workarounds keep
+/// nodes running.
+/// </summary>
 internal static class BaseRecognition
 {
     /// <summary>

@@ -22,7 +22,7 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>Whether the campaign lists more runs than fit, and continues until its budget is spent.</summary>
     public bool OffersChoice { get; init; }
 
-    /// <summary>Whether a file also runs the scenarios of known bugs. By default, only a complete one does.</summary>
+    /// <summary>Whether a campaign file also runs known bugs' scenarios. Defaults to <c>Complete</c>.</summary>
     public bool? KnownScenarios { get; init; }
 
     /// <summary>Whether the verdict is unknown if any run does not fit the budget.</summary>

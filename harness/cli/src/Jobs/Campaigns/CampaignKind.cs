@@ -5,13 +5,13 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>One row of <see cref="CampaignKinds"/>. The defaults are those of a campaign file.</summary>
+/// <summary>The settings of one campaign type. The defaults apply to campaign files.</summary>
 internal sealed record CampaignKind(string Name)
 {
-    /// <summary>Its runs; null if a file or the date decides on them.</summary>
+    /// <summary>Defines the campaign's runs; null if they come from a file or daily seed.</summary>
     public Func<CampaignPlanner, CampaignDefinition>? Define { get; init; }
 
-    /// <summary>Whether its runs follow from a seed, which is new every day.</summary>
+    /// <summary>Whether the runs are generated from a daily seed.</summary>
     public bool IsSeeded { get; init; }
 
     public bool IsFile => Define is null && !IsSeeded;
@@ -23,33 +23,35 @@ internal sealed record CampaignKind(string Name)
 
     public Func<Shard, double> JobsPerCore { get; init; } = _ => 0;
 
-    /// <summary>The options that no other kind takes.</summary>
+    /// <summary>The command-line options exclusive to this campaign type.</summary>
     public ImmutableArray<string> OwnOptions { get; init; } = [];
 
     /// <summary>
-    /// Whether it only asks if a change broke something. It then prints less, and leaves out work that cannot change
-    /// the answer: repeats of accepted bugs, and after a failure all repeats and the cost.
+    /// Whether the campaign only looks for regressions. It then prints less and skips reruns of accepted bugs; after a
+    /// failure, also other reruns and benchmarks.
     /// </summary>
     public bool IsAboutChange { get; init; }
 
     public bool TestsFixedBugs { get; init; } = true;
 
-    /// <summary>The time for the further rounds of those tests; null for all rounds.</summary>
+    /// <summary>The time for extra rounds of fixed bugs' regression tests; null for unlimited.</summary>
     public TimeSpan? FixedBugsBudget { get; init; }
 
-    /// <summary>The build whose answers are compared with the node's; null for the node without encryption.</summary>
+    /// <summary>Selects the baseline build for response comparison; null means the same node unencrypted.</summary>
     public Func<CampaignOrder, BaseBuild?> AnswersBase { get; init; } = _ => null;
 
-    /// <summary>Adjusts the comparison of answers; null for none.</summary>
+    /// <summary>Configures the response comparison, or returns null to skip it.</summary>
     public Func<CampaignOrder, TwinRequest, TwinRequest?> Answers { get; init; } = (_, _) => null;
 
-    /// <summary>Adjusts the lives that run if no answers are compared with a base; null for none.</summary>
+    /// <summary>
+    /// Configures the node lifecycle tests used when no responses are compared with a base build; null skips them.
+    /// </summary>
     public Func<CampaignOrder, TwinRequest, TwinRequest?> Lives { get; init; } = (_, _) => null;
 
-    /// <summary>Adjusts the measurement of what encryption costs; null for none.</summary>
+    /// <summary>Configures the benchmark, or returns null to skip it.</summary>
     public Func<CampaignOrder, CostRequest, CostRequest?> Cost { get; init; } = (_, _) => null;
 
-    /// <summary>Whether it kills an instrumented node at every disk call.</summary>
+    /// <summary>Whether the campaign kills an instrumented node at every disk call.</summary>
     public bool SweepsAllPoints { get; init; }
 
     public int ChooseJobs(Shard shard, int cores) =>

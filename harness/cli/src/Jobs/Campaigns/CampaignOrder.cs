@@ -14,13 +14,11 @@ internal sealed record CampaignOrder
 
     public required Campaign Campaign { get; init; }
 
-    /// <summary>Whether it ends at the first proven failure.</summary>
     public bool FailsFast { get; init; }
 
-    /// <summary>Whether it is only planned and printed.</summary>
     public bool IsDryRun { get; init; }
 
-    /// <summary>The scenarios of known and fixed bugs that were added to its parts.</summary>
+    /// <summary>The scenarios added automatically for known and fixed bugs.</summary>
     public ImmutableArray<string> Added { get; init; } = [];
 
     /// <summary>The runs of all shards together.</summary>

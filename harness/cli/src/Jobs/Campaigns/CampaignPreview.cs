@@ -6,10 +6,10 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Says what a campaign is about to do.</summary>
+/// <summary>Formats a campaign's planned runs, stages and estimated duration.</summary>
 internal static class CampaignPreview
 {
-    /// <param name="finished">The attempts before it was resumed.</param>
+    /// <param name="finished">The attempts completed before resuming.</param>
     public static string Summarize(
         CampaignOrder order, List<ICampaignStage> stages, IEnumerable<CampaignEntry> finished)
     {

@@ -17,7 +17,7 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
 
     public bool IsSkippedAfterFailure => true;
 
-    /// <summary>Null if this shard measures nothing.</summary>
+    /// <summary>Creates the benchmark stage; null if this shard measures nothing.</summary>
     /// <param name="setBudgets">Puts the user's budgets in place of the defaults.</param>
     public static CostStage? Plan(
         CampaignOrder order,

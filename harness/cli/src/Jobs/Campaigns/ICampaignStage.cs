@@ -5,12 +5,12 @@ internal interface ICampaignStage
 {
     string Name { get; }
 
-    /// <summary>Roughly how long it takes, without the campaign's runs.</summary>
+    /// <summary>The stage's estimated duration, excluding the campaign's runs.</summary>
     TimeSpan Duration => TimeSpan.Zero;
 
-    /// <summary>Whether a pull request leaves it out once a regression is proven.</summary>
+    /// <summary>Whether a pull-request campaign skips this stage after a proven regression.</summary>
     bool IsSkippedAfterFailure => false;
 
-    /// <summary>It is also called after a stop, to record that it has no result.</summary>
+    /// <summary>Runs the stage. Also called after cancellation, to record the missing result.</summary>
     Task RunAsync(StageContext context);
 }

@@ -5,27 +5,26 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What the stages of a running campaign share.</summary>
 internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, TextWriter Output, Signals Signals)
 {
     private const int ProgressSeconds = 30;
 
     public required Journal<CampaignEntry> Journal { get; init; }
 
-    /// <summary>The runs so far.</summary>
     public required CampaignResult Runs { get; set; }
 
-    /// <summary>Whether a stage has proven a failure.</summary>
     public bool HasFailed { get; set; }
 
     public bool SkipsRepeats => HasFailed && Order.Kind.IsAboutChange;
 
     public CancellationToken Stop => Signals.Stop;
 
-    /// <summary>Takes the progress and the tables that a pull request leaves to its report.</summary>
+    /// <summary>The writer for progress and tables, which pull-request campaigns discard.</summary>
     public TextWriter Details => Order.Kind.IsAboutChange ? TextWriter.Null : Output;
 
-    /// <summary>Shows that a stage is at work whose <see cref="Details"/> are not printed.</summary>
+    /// <summary>
+    /// Prints an activity and starts a heartbeat if <see cref="Details"/> is suppressed; otherwise returns null.
+    /// </summary>
     public ITimer? Announce(string activity)
     {
         if (!Order.Kind.IsAboutChange)
@@ -34,7 +33,7 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
         return Heartbeat.Start(activity, Console.Error, ProgressSeconds);
     }
 
-    /// <summary>Runs the stages in order, and records those that a failure made needless.</summary>
+    /// <summary>Runs the stages in order, recording those skipped after a failure.</summary>
     public async Task RunAsync(IEnumerable<ICampaignStage> stages)
     {
         var skipped = new List<string>();

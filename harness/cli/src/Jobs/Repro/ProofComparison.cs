@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Compares the new build of a proof with the old one.</summary>
+/// <summary>Compares responses before and after a bug fix, to detect regressions.</summary>
 /// <param name="request">The builds, the tables and the approved changes.</param>
 internal sealed class ProofComparison(TwinRequest request, KnownIssueChoice known, string store, TextWriter output)
 {
@@ -19,7 +19,7 @@ internal sealed class ProofComparison(TwinRequest request, KnownIssueChoice know
             known.WithFixed([.. known.Dropped, .. ids]));
         var comparison = request with
         {
-            // The old build still needs what is avoided for the fixed bugs.
+            // The old build still needs the fixed bugs' workarounds.
             Setup = request.Setup.Avoiding(before.FindAvoidances(request.Base!, scenario: null)),
             Tables = [.. request.Tables.Where(table => protocols.Contains(table.Protocol, StringComparer.Ordinal))],
             Duration = ProofPlan.ComparisonTime,

@@ -40,12 +40,12 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     public string? FindScenarioName(KnownIssue issue) =>
         issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
 
-    /// <summary>The plan of its scenario without any options; null if it is reproduced in another way.</summary>
+    /// <summary>Returns the default plan of the issue's scenario; null if it has none.</summary>
     public Plan? FindUsualPlan(KnownIssue issue) => FindScenario(issue)?.PlanOf(1, Overrides.None)
         ?? ScenarioCatalogue.All.FirstOrDefault(one => one.Name == issue.ReproducedBy)
             ?.PlanOf(1, ScenarioSetup.Usual);
 
-    /// <summary>Roughly how long its reproduction takes on a build without the bug.</summary>
+    /// <summary>Estimates the duration of an issue's reproduction on a build without the bug.</summary>
     public TimeSpan Estimate(KnownIssue issue) => FindUsualPlan(issue) is { } plan
         ? CampaignTimes.Usual(plan) * (issue.Reproduction?.Runs ?? 1)
         : TimeSpan.FromSeconds(issue.ReproducedBy is null ? 0 : 10);

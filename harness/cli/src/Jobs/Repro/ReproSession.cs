@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Tries one bug or several on a build, and prints the results.</summary>
+/// <summary>Runs bug reproductions against a build and prints the results.</summary>
 internal sealed class ReproSession(IReproducer build, TextWriter output, CancellationToken stop)
 {
     private const string Unconfirmed = "This reproduction is not known to show the bug: confirm it with --against.";

@@ -57,7 +57,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>The duration of the first run.</summary>
     public double Seconds { get; init; }
 
-    /// <summary>A program that the runs of both builds start, and that may be part of the change.</summary>
+    /// <summary>An external program used with both builds, which the tested change may have modified.</summary>
     public string? SharedProgram { get; set; }
 
     /// <summary>Whether a cause that is not accepted is still undecided.</summary>

@@ -8,12 +8,11 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Sets up the clusters on which the lives of a request are run and compared.</summary>
+/// <summary>Sets up clusters for lifecycle tests: sequences of admin calls, restarts and damage.</summary>
 internal static class LifeSession
 {
     private const int MaxLanes = 8;
 
-    /// <summary>Returns a runner whose clusters lie below a folder.</summary>
     public static LifeRunner CreateRunner(RunSubject build, PlanSettings settings, string folder) => new(
         (nodes, groups, stop) => BenchCluster.CreateAsync(
             build, nodes, LifeRunner.Tune(settings.Tuning, groups), settings.Defect, Path.Combine(folder, $"{nodes}-{groups}"), stop),

@@ -28,7 +28,9 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     public ImmutableArray<KnownIssue> Fixed =>
         Listed.RemoveAll(issue => !issue.IsBug || !Dropped.Contains(issue.Id)).AddRange(Reproductions);
 
-    /// <summary>The project's own request files. They count as <see cref="Fixed"/>.</summary>
+    /// <summary>
+    /// The project's own reproduction files, treated as regression tests of <see cref="Fixed"/> bugs.
+    /// </summary>
     public ImmutableArray<KnownIssue> Reproductions { get; init; } = [];
 
     /// <summary>The text of each file as it was read, since it may be edited while a campaign runs.</summary>

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>Request files that belong to no listed bug. Each runs as an entry whose id is its path.</summary>
+/// <summary>Wraps standalone reproduction files as known-issue entries, with their paths as ids.</summary>
 internal static class PlainReproductions
 {
     public static KnownIssue Create(string path) => new(path, "") { Reproduction = new() { Run = path } };

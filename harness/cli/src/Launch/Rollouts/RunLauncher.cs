@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The one way from a plan to a checked run.</summary>
+/// <summary>Executes a plan and checks the resulting run.</summary>
 internal sealed class RunLauncher(ImmutableArray<Fault> faults)
 {
     /// <summary>Runs in the foreground. After the first signal, the run still gets a verdict.</summary>
@@ -16,7 +16,7 @@ internal sealed class RunLauncher(ImmutableArray<Fault> faults)
 
     /// <summary>Runs without output.</summary>
     /// <param name="end">Abandons the run.</param>
-    /// <param name="created">Gets the run's folder while that is still empty.</param>
+    /// <param name="created">Called with the run's folder while it is empty.</param>
     public async Task<JudgedRun> RunAsync(
         RolloutRequest request, RunPurpose purpose, CancellationToken end, Action<RunFolder>? created = null)
     {
@@ -42,7 +42,7 @@ internal sealed class RunLauncher(ImmutableArray<Fault> faults)
         }
     }
 
-    /// <summary>Compacts a trial that stays in the store.</summary>
+    /// <summary>Compacts a retained trial run's files, if requested.</summary>
     public Task KeepAsync(RolloutRequest request, JudgedRun trial, CancellationToken end) => request.Compacts
         ? new RunEnding(trial.Folder, faults, request.KnownIssues, TextWriter.Null)
             .CompactAsync(trial.Verdict.Verdict == Verdict.Valid, end)

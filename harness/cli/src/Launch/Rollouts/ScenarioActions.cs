@@ -75,7 +75,10 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
             : new(isDone, TextLayout.Clip(outcome, MaxOutcome));
     }
 
-    /// <summary>A field that was not sent matches only with its value, so its name alone still waits for it.</summary>
+    /// <summary>
+    /// Checks whether a reply matches a pattern. Omitted protobuf fields count only if the match includes a default
+    /// value.
+    /// </summary>
     private static bool Matches(Regex until, string text, JsonNode? complete) => until.IsMatch(text)
         || (complete is not null && until.Matches(ReplyJson.Format(complete))
             .Any(match => ZeroValues.Any(zero => match.Value.Contains(zero, StringComparison.Ordinal))));

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 /// </summary>
 internal static class TrialRun
 {
-    /// <returns>Null if it was stopped.</returns>
+    /// <returns>Null if canceled.</returns>
     public static async Task<TrialOutcome?> RunAsync(
         Trial trial, RolloutRequest request, RunLauncher launcher, CancellationToken stop)
     {

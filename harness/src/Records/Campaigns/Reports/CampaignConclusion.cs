@@ -15,7 +15,6 @@ public static class CampaignConclusion
     /// <summary>The maximum number of lines in each list after the causes.</summary>
     private const int MaxListLines = 3;
 
-    /// <param name="result">The campaign.</param>
     /// <param name="folder">Where its reports are.</param>
     public static string Of(CampaignResult result, string folder)
     {
@@ -52,7 +51,9 @@ public static class CampaignConclusion
         yield return $"{document.Question} {document.Answer.Title}. {reason}".TrimEnd();
     }
 
-    /// <summary>The first problem gets its details, and so do the others while each still has a line.</summary>
+    /// <summary>
+    /// Formats problems within a line budget. The first always includes details; the others only if space allows.
+    /// </summary>
     private static List<string> ListProblems(List<ReportItem> problems, int room)
     {
         var lines = new List<string>();

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The measurement of cost.</summary>
 internal sealed record CostResult(CostReport Cost) : IStageResult
 {
     private Verdict? Outcome => Cost switch
@@ -39,7 +38,7 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
             : report;
     }
 
-    /// <summary>Load can explain an exceeded budget, so the later measurement counts.</summary>
+    /// <summary>Keeps the later measurement, since machine load can explain an exceeded budget.</summary>
     public IStageResult Merge(IStageResult later) => later;
 
     private static ReportItem Rate(CostRatio ratio) => ratio.Status switch

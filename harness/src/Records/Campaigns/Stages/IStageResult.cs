@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>What one stage of a campaign has stored. The verdict, the merge and all reports loop over these.</summary>
+/// <summary>A campaign stage's stored result, used for the verdict, shard merging and reports.</summary>
 internal interface IStageResult
 {
     StageReport Describe(CampaignResult result);

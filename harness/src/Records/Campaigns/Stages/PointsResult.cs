@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The changed statements and the disk calls that the runs of an instrumented node aimed at.</summary>
+/// <summary>The stage result for the changed statements and disk calls targeted on an instrumented node.</summary>
 internal sealed record PointsResult(PointReport Points) : IStageResult
 {
     public StageReport Describe(CampaignResult result)

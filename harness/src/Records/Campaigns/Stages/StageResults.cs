@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>Reads and merges the results of all stages.</summary>
 internal static class StageResults
 {
     private static readonly Func<string, IStageResult?>[] Readers =

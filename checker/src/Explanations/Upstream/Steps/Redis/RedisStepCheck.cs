@@ -72,7 +72,9 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private string? FindMissing(string key) =>
         SentValues.FindMissing(call, key, loose.Views.Append(after).SelectMany(rows => Read(rows, key).Values));
 
-    /// <summary>In a race, the deadline may be that of the other request.</summary>
+    /// <summary>
+    /// Checks a key's stored expiry time. Always true in a race, where another request may have set it.
+    /// </summary>
     private bool HasRightDeadline(string key) =>
         loose.Views.Count > 0 || SentValues.HasRightDeadline(call, key, New(key), _keys.Select(Old));
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>The bugs in a campaign's report that are known, or shared with the base.</summary>
+/// <summary>Builds the report sections for bugs that are known or shared with the base build.</summary>
 internal static class BugSections
 {
     public static IEnumerable<ReportSection> List(CampaignResult result)
@@ -45,7 +45,7 @@ internal static class BugSections
         return new("bugs", "Unlisted bugs that the base has too", [.. shared.Select(Describe)]);
     }
 
-    /// <summary>Counts the known bugs in one line; null if none was seen.</summary>
+    /// <summary>Summarizes the observed known bugs in one line; null if none.</summary>
     public static string? Count(CampaignResult result)
     {
         var listed = result.Campaign.KnownIssues;

@@ -11,7 +11,7 @@ internal sealed class CampaignDocument(CampaignResult result)
     /// <summary>The maximum number of required guarantees to spell out before showing only a count.</summary>
     private const int MaxRequired = 3;
 
-    /// <summary>The first screen names so many of the unlisted bugs that the base has too.</summary>
+    /// <summary>The maximum number of unlisted bugs shared with the base build that the summary names.</summary>
     private const int MaxShared = 1;
 
     public Campaign Campaign => result.Campaign;
@@ -24,15 +24,15 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public CampaignAnswer Answer => field ??= CampaignQuestion.Of(Campaign).Answer(result, Promises, Problems);
 
-    /// <summary>What the verdict means for a release, whatever the question was.</summary>
+    /// <summary>The release recommendation, regardless of the campaign's purpose.</summary>
     public CampaignAnswer Advice => field ??= CampaignQuestion.Release.Answer(result, Promises, Problems);
 
-    /// <summary>Whether the reader needs the whole state of the build, and not only what is new.</summary>
+    /// <summary>Whether the report covers release readiness rather than only new findings.</summary>
     public bool IsAboutRelease => CampaignQuestion.Of(Campaign) == CampaignQuestion.Release;
 
     public List<ReportItem> Problems { get; } = CampaignProblems.List(result);
 
-    /// <summary>A line for each stage that has something to say.</summary>
+    /// <summary>One-line summaries of stages, baseline changes and unlisted bugs.</summary>
     public IEnumerable<string> Summaries => result.StageReports.Select(stage => stage.Summary)
         .Append(BaselineChange.Of(result) is { } change ? $"Since the baseline: {change.Counts}" : null)
         .Concat(BugSections.DescribeShared(result).Items.Take(MaxShared).Select(bug => $"Not listed: {bug.Text}"))
@@ -49,7 +49,7 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public ReportSection Disk => StolenDisk.Describe(result, Promises);
 
-    /// <summary>What failed and what has no result, with commands that work on another machine.</summary>
+    /// <summary>Returns the sections for failures and inconclusive results, with portable replay commands.</summary>
     public IEnumerable<ReportSection> ListProblems() =>
         from problem in Problems.Index()
         let item = problem.Item
@@ -59,7 +59,9 @@ internal sealed class CampaignDocument(CampaignResult result)
             ? new ReportSection("failed", "What failed", [.. same])
             : new ReportSection("undecided", "What has no result", [.. same]);
 
-    /// <summary>Everything below the problems but the known bugs. Only a release needs it unfolded.</summary>
+    /// <summary>
+    /// Returns the detail sections, excluding known bugs. Except in release reports, all are collapsed.
+    /// </summary>
     public List<ReportSection> ListDetails()
     {
         var gaps = result.Gaps;

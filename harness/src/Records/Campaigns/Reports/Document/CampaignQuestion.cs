@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>What a campaign is run to find out, and its answer for each verdict.</summary>
+/// <summary>The question that a campaign's report answers, with a headline for each verdict.</summary>
 internal sealed record CampaignQuestion(string Text, string IfValid, string IfInvalid, string IfUnknown)
 {
     public static CampaignQuestion Release { get; } =
