@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -56,7 +57,10 @@ public sealed record StaleReadsExplanation : IssueExplanation
     {
         var windows = context.FindWindows(When).ConvertAll(window => CountFromFirstReply(window, context.Evidence));
         var reads = context.Evidence.Attempts.FindAll(attempt => attempt.IsOk && !attempt.Request.Writes);
-        var weakened = 0;
+        var writes = context.Evidence.Attempts
+            .Where(one => one.Request.Writes && one.Completion.Type != OperationType.Fail)
+            .ToLookup(one => one.Invocation.Key, one => one.Invocation, StringComparer.Ordinal);
+        var (exposed, weakened) = (0, 0);
         foreach (var read in reads.Where(read => read.Sends(Commands)))
         {
             var (begin, end) = (read.Invocation.Time, read.Completion.Time);
@@ -68,11 +72,18 @@ public sealed record StaleReadsExplanation : IssueExplanation
             if (oldest is { } time
                 && context.Evidence.Leadership.MayHave(Through, read.Node, begin)
                 && context.History.InvokeAt(read, Math.Max(0, time)))
-                weakened++;
+            {
+                // The issue's own scenario exposes most reads on purpose. A current one has needed no excuse.
+                if (context.Issue.IsProvoked && IsCurrent(read, writes[read.Invocation.Key]))
+                    context.History.Weakened.Remove(read.Completion.Index);
+                else
+                    weakened++;
+                exposed++;
+            }
         }
 
         if (When is null)
-            context.RecordTriggers(weakened);
+            context.RecordTriggers(exposed);
         context.Count(weakened, reads.Count, "reads");
     }
 
@@ -85,4 +96,9 @@ public sealed record StaleReadsExplanation : IssueExplanation
             .Min(one => (long?)(one.Completion.Time - window.End));
         return window with { Until = window.Until + Math.Min(delay ?? 0, Parameters.ToNanoseconds(seconds)) };
     }
+
+    /// <summary>Whether a read returned the value of the last write that was sent to its register.</summary>
+    private static bool IsCurrent(Attempt read, IEnumerable<Operation> writes) =>
+        writes.Where(write => write.Index < read.Completion.Index).MaxBy(write => write.Index)
+            is { Function: FunctionName.Write } last && last.Value == read.Completion.Value;
 }

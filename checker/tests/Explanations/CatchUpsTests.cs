@@ -31,4 +31,20 @@ public sealed class CatchUpsTests
         .Fault(2, 5, "partition-leader", "n2").Calls(6, 7, early, "write")
         .Calls(14, 15, "n2", "read", "NonExistentQueue").Calls(15, 16, "n2", "write")
         .Explain(new FailuresExplanation("NonExistentQueue") { When = Fault with { CaughtUpBy = [] } }).Labels();
+
+    [TestCase(true, "2", ExpectedResult = false)]
+    [TestCase(true, "1", ExpectedResult = true)]
+    [TestCase(false, "2", ExpectedResult = true)]
+    public bool Current_reads_count_as_excused_unless_the_bug_was_provoked(bool isProvoked, string value)
+    {
+        var sketch = new RunSketch();
+        sketch.Call(1, "n1", "write", "k", value: "1");
+        sketch.Call(2, "n1", "write", "k", value: "2");
+        foreach (var (at, seen) in new[] { "1", value, value }.Index())
+            sketch.Call(3 + at, "n2", "read", "k", value: seen);
+        var issue = new ExplainedIssue("K-1", "K-1", [new StaleReadsExplanation { Age = 9 }]);
+
+        return Explaining.Explain(sketch.Run, issue with { IsProvoked = isProvoked })
+            .Remaining.Any(result => result.Checker == "excused");
+    }
 }

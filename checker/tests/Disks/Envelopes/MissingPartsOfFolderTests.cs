@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -17,7 +18,7 @@ public sealed class MissingPartsOfFolderTests
     {
         var whole = Captured.Image("restart-after-rotation");
         var table = whole.Files.Last(file => file.Name.EndsWith(".sst", StringComparison.Ordinal));
-        var early = whole with { Label = "early", Files = whole.Files.Remove(table) };
+        var early = whole with { Label = "early", Files = whole.Files.Replace(table, DiskFile.Of("raft-engine", [])) };
 
         var findings = Judge(Sketch.RunOf(early, whole), 0);
 
