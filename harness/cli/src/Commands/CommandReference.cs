@@ -41,8 +41,6 @@ internal static class CommandReference
             """;
     }
 
-    /// <param name="command">A command, which is followed by its subcommands.</param>
-    /// <param name="name">The words that select it.</param>
     /// <param name="described">For each row so far, the command that had it first. Later commands link there.</param>
     private static IEnumerable<string> FormatCommand(Command command, string name, Dictionary<string, string> described)
     {
@@ -75,7 +73,7 @@ internal static class CommandReference
         option.Description + (option.Required ? " Required." : ""),
         option.HasDefaultValue ? option.GetDefaultValue() : null);
 
-    /// <summary>A default that is an absolute path depends on the machine, and is left out.</summary>
+    /// <summary>Formats a table row, omitting a default that is an absolute, machine-specific path.</summary>
     private static string FormatRow(string syntax, string? description, object? defaultValue)
     {
         var value = defaultValue switch
