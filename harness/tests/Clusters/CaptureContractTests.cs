@@ -76,8 +76,12 @@ public sealed class CaptureContractTests
 
     private static async Task<string> RunAsync(string folder, string script)
     {
-        using var shell = Process.Start(
-            new ProcessStartInfo("sh", ["-ec", script]) { WorkingDirectory = folder, RedirectStandardOutput = true })!;
+        using var shell = Process.Start(new ProcessStartInfo("sh", ["-ec", script])
+        {
+            WorkingDirectory = folder,
+            RedirectStandardOutput = true,
+            UseShellExecute = false,
+        })!;
         return await shell.StandardOutput.ReadToEndAsync();
     }
 }

@@ -94,11 +94,7 @@ public sealed class ReplicaChecker : IChecker
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();
         if (nodes == 1)
             notes.NotApplicable("replica-comparison", "only one node's disk is available");
-        if (writes.IsFull)
-            notes.Doubt(
-                new Finding(
-                    EvidenceKinds.TooManyRows,
-                    $"the logs write more than {LogWrites.Maximum} rows; the rest were not compared with the stores"));
+        NoteLimit(writes, notes);
 
         // The group for timestamps, and one whose key range is unused, has a store that was never written.
         var isEmpty = states.Count == 0 && !raftGroup.IsDefault;
@@ -117,5 +113,12 @@ public sealed class ReplicaChecker : IChecker
                 different.UnionWith(diff.Different);
             return diff.Different.Count > 0;
         }
+    }
+
+    private static void NoteLimit(LogWrites writes, AuditNotes notes)
+    {
+        var message = $"the logs write more than {LogWrites.Maximum} rows; the rest were not compared with the stores";
+        if (writes.IsFull)
+            notes.Doubt(new Finding(EvidenceKinds.TooManyRows, message));
     }
 }

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
-using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 

@@ -1,7 +1,6 @@
 using Docker.DotNet.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
-using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
