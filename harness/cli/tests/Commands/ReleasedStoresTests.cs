@@ -34,6 +34,7 @@ public sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-bdf70182-valid", 0)]
     [TestCase("store-bdf70182-invalid", 1)]
     [TestCase("store-5b5d4c82-valid", 0)]
+    [TestCase("store-19a4c090-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
