@@ -116,14 +116,14 @@ public sealed class WitnessTests : IDisposable
         Assert.That((await RunAsync(Sample("admin-early"))).Outcome, Is.EqualTo(expected));
     }
 
-    [TestCase("kill-at-step")]
-    [TestCase("new-kek")]
-    [TestCase("snapshot-restore")]
-    public async Task A_fault_whose_flag_the_node_lacks_is_unsupported(string name)
+    [TestCase("kill-at-step", FaultOutcome.Unsupported)]
+    [TestCase("new-kek", FaultOutcome.Unsupported)]
+    [TestCase("snapshot-restore", FaultOutcome.Unavailable)]
+    public async Task A_fault_without_its_flag_or_program_is_not_injected(string name, FaultOutcome expected)
     {
         _cluster.Memory.Abilities = new NodeAbilities(ResyncsSidecar: true, PlantsDefects: false);
 
-        Assert.That((await RunAsync(Sample(name))).Outcome, Is.EqualTo(FaultOutcome.Unsupported));
+        Assert.That((await RunAsync(Sample(name))).Outcome, Is.EqualTo(expected));
         Assert.That(_events.Names(RunEventKind.FaultBegin), Is.Empty);
     }
 
