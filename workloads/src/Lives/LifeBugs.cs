@@ -18,7 +18,8 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
     public static KnownIssue? Find(IEnumerable<KnownIssue> issues, Life life, string violation)
     {
         var text = life.FormatForTriggers();
-        return issues.FirstOrDefault(issue => issue.Lives.Any(rule => rule.Covers(violation) && rule.IsTriggeredBy(text)));
+        return issues.FirstOrDefault(
+            issue => issue.Lives.Any(rule => rule.Covers(violation) && rule.IsTriggeredBy(text)));
     }
 
     /// <exception cref="MalformedInputException">An entry's lives are wrong.</exception>

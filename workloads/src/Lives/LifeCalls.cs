@@ -112,7 +112,8 @@ internal sealed class LifeCalls(LifeContext step)
         if (first is not ("enable-storage" or "enable-raft"))
             await new LifeStarts(step).PromoteAsync();
         var stalled = await PrepareAsync(first, step.Timeout);
-        var other = await PrepareAsync(second, cancels ? TimeSpan.FromMilliseconds(OverlapMilliseconds / 2) : step.Timeout);
+        var other =
+            await PrepareAsync(second, cancels ? TimeSpan.FromMilliseconds(OverlapMilliseconds / 2) : step.Timeout);
         await step.Subject.Node.PauseAsync(step.Stop);
         var firstAnswer = LifeContext.AnswerAsync(stalled(step.Leader.Encryption));
         await step.SleepAsync(OverlapMilliseconds);
@@ -150,7 +151,8 @@ internal sealed class LifeCalls(LifeContext step)
         foreach (var node in step.Nodes.Where(node => node.IsRunning))
             await step.WaitAsync(async () => await HasSnapshotAsync(node) ? null : $"{node.Id} takes no snapshot");
 
-        async Task<bool> HasSnapshotAsync(LifeNode node) => await DataFile.FindSnapshotIndexAsync(node.Node, step.Stop) > before;
+        async Task<bool> HasSnapshotAsync(LifeNode node) =>
+            await DataFile.FindSnapshotIndexAsync(node.Node, step.Stop) > before;
     }
 
     private Task RewriteAsync() => step.WaitAsync(async () =>

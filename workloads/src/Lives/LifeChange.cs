@@ -75,14 +75,16 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
 
     private (string Cause, string? Wrong) Explain() => Field switch
     {
-        LifeOutcome.Violations => (LifeViolations.Describe(Fact), "it breaks an invariant, which no approval can allow"),
+        LifeOutcome.Violations =>
+            (LifeViolations.Describe(Fact), "it breaks an invariant, which no approval can allow"),
         LifeOutcome.Status when !IsAdded && Trial.Life.Fault is not null =>
             ("a damaged node runs that was refused before", "a guard no longer refuses this node"),
         LifeOutcome.Status when Trial is { Base.Exit: not null, Candidate.Exit: not null } =>
             ("a node is refused for another reason", null),
         LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck =>
             (IsAdded ? "a node stops or stalls that ran before" : "a node runs that stopped or stalled before", null),
-        LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old && old.IsRefused != Trial.Candidate.IsRefused =>
+        LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old
+            && old.IsRefused != Trial.Candidate.IsRefused =>
             ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}", "that needs an approval"),
         LifeOutcome.Answer => ($"{Trial.Life.Step.Verb} answers differently", null),
         LifeOutcome.Writes or LifeOutcome.Reads or LifeOutcome.Queries => ($"{Field} are answered differently", null),
@@ -91,7 +93,8 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
     };
 
     private string FormatOwn(LifeOutcome side, LifeOutcome? other) => string.Join("; ", side[Field]
-        .Where(fact => IsViolation || other?[Field].Contains(fact) != true).DefaultIfEmpty(IsViolation ? "none" : "(absent)"));
+        .Where(fact => IsViolation || other?[Field].Contains(fact) != true)
+            .DefaultIfEmpty(IsViolation ? "none" : "(absent)"));
 
     /// <summary>Returns a request file whose last row expects the base's outcome, or no such violation.</summary>
     private string FormatFile()

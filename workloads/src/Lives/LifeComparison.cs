@@ -46,7 +46,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         };
         var (explorer, listed) = (new LifeExplorer(empty.Seed), new ConcurrentQueue<List<LifeTrial>>());
         await using var ticker = time.CreateTimer(
-            _ => Print(_steps == 0 ? $"{listed.Count} lives of listed bugs were run" : $"{_steps} steps, now in tier {_tier}"),
+            _ => Print(
+                _steps == 0 ? $"{listed.Count} lives of listed bugs were run" : $"{_steps} steps, now in tier {_tier}"),
             state: null,
             ProgressPause,
             ProgressPause);
@@ -71,21 +72,24 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run, bool isDue = false)
         {
             var left = new Queue<T>(items);
-            return DispatchAsync(lane => (isDue || !IsOver(findings)) && left.TryDequeue(out var next) ? run(next, lane) : null, stop);
+            return DispatchAsync(
+                lane => (isDue || !IsOver(findings)) && left.TryDequeue(out var next) ? () => run(next, lane) : null,
+                stop);
         }
 
-        Task? TakeBatch(LifeLane lane)
+        Func<Task>? TakeBatch(LifeLane lane)
         {
             List<Life> batch;
             lock (_taken)
                 batch = IsOver(findings) ? [] : explorer.Take(_tier, lane);
-            return batch is [] ? null : ExtendAsync(batch, lane);
+            return batch is [] ? null : () => ExtendAsync(batch, lane);
         }
 
         async Task ExtendAsync(List<Life> batch, LifeLane lane)
         {
             foreach (var life in batch.TakeWhile(_ => !IsOver(findings)))
-                Offer(await CheckAsync(await RunWithFollowUpsAsync(life, lane, stop), lane, findings, stop), explorer, lane);
+                Offer(await CheckAsync(
+                    await RunWithFollowUpsAsync(life, lane, stop), lane, findings, stop), explorer, lane);
         }
     }
 
@@ -100,7 +104,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     }
 
     /// <summary>Gives each idle lane a job until none is left. A job that ends may make new ones available.</summary>
-    private async Task DispatchAsync(Func<LifeLane, Task?> start, CancellationToken stop)
+    private async Task DispatchAsync(Func<LifeLane, Func<Task>?> findJob, CancellationToken stop)
     {
         var running = new Dictionary<LifeLane, Task>();
         do
@@ -108,16 +112,16 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             foreach (var lane in lanes.Where(lane => running.GetValueOrDefault(lane)?.IsCompletedSuccessfully != false))
             {
                 running.Remove(lane);
-                if (start(lane) is { } job)
+                if (findJob(lane) is { } job)
                     running[lane] = StopAfterAsync(job, lane);
             }
         }
         while (running.Count > 0 && (await Task.WhenAny(running.Values)).IsCompletedSuccessfully);
         await Task.WhenAll(running.Values);
 
-        async Task StopAfterAsync(Task job, LifeLane lane)
+        async Task StopAfterAsync(Func<Task> job, LifeLane lane)
         {
-            await job;
+            await job();
             await lane.StopAsync(stop);
         }
     }
@@ -135,7 +139,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             _equal += passed.Count(trial => !LifeChange.ListDifferences(trial).Any());
             _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
             _longest = Math.Max(_longest, trials[^1].Life.Depth);
-            _taken.UnionWith(trials.Where(trial => !trial.Candidate.IsUnsupported).Select(trial => trial.Life.Step.Name));
+            _taken.UnionWith(
+                trials.Where(trial => !trial.Candidate.IsUnsupported).Select(trial => trial.Life.Step.Name));
         }
 
         return passed;
@@ -148,7 +153,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         {
             if (trials is [{ Candidate.IsUnsupported: true, Life.Step.Name: var name }, ..])
                 explorer.Unsupported.Add(name);
-            foreach (var (life, _, now) in trials.TakeWhile(one => !one.Candidate.IsRefused && one.Base?.IsUnsupported != true))
+            foreach (var (life, _, now) in trials.TakeWhile(
+                one => !one.Candidate.IsRefused && one.Base?.IsUnsupported != true))
             {
                 if (now.Exit is not null || now[LifeOutcome.Violations].Count + now[LifeOutcome.Stuck].Count == 0)
                     explorer.Add(life, now.Exit, lane);
@@ -171,11 +177,14 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         var isVacuous = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"]);
         return empty with
         {
-            Protocols = NeedsFirstTier || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
+            Protocols = NeedsFirstTier
+                || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
             Differences = [.. findings.Differences],
             Doubts = NeedsFirstTier && isVacuous ? [$"the shortest lives were not all run: {_steps} steps were"] : [],
-            NotCompared = Label(covered.Skip(_tier).Take(1).Select(what => $"tier {_tier} ({what}) is left unfinished, {why}")
-                .Concat(explorer.Unsupported.Take(1).Select(_ => $"the build lacks {string.Join(", ", explorer.Unsupported)}"))
+            NotCompared =
+                Label(covered.Skip(_tier).Take(1).Select(what => $"tier {_tier} ({what}) is left unfinished, {why}")
+                .Concat(explorer.Unsupported.Take(1)
+                    .Select(_ => $"the build lacks {string.Join(", ", explorer.Unsupported)}"))
                 .Concat(findings.ListVarying())),
             Notes = Label(findings.ListNotes().Prepend(
                 $"{_steps} steps were checked in lives of up to {_longest}, with {_taken.Count} of {LifeSteps.All.Length} kinds "

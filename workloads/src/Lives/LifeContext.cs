@@ -133,7 +133,8 @@ internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nod
             if (await AnswerAsync(asking) != LifeOutcome.Accepted)
                 return null;
             var known = (await asking).WriterRegistryForCaller;
-            if ((own.StorageEnvelopeActive && Lacks(own.ActiveStorage)) || (own.RaftCutover != 0 && Lacks(own.ActiveRaft)))
+            if ((own.StorageEnvelopeActive && Lacks(own.ActiveStorage))
+                || (own.RaftCutover != 0 && Lacks(own.ActiveRaft)))
                 return $"{node.Id} does not register";
 
             bool Lacks(uint key) =>

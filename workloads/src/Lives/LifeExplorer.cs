@@ -48,7 +48,8 @@ internal sealed class LifeExplorer(ulong seed)
 
                 // Faults are the majority of steps, so they meet single features one tier later.
                 var due = rank.Tier == Tiers - 1 ? all.Length
-                    : rank.Tier > Math.Max(1, first) + (next.Fault is null && next.World == Life.Lone ? 0 : 1) ? all.Length - 1 : 1;
+                    : rank.Tier > Math.Max(1, first) + (next.Fault is null && next.World == Life.Lone ? 0 : 1)
+                        ? all.Length - 1 : 1;
                 if (all.Take(due).All(view => _covered.Contains(Hash(key + view))))
                     continue;
                 _covered.UnionWith(all.Select(view => Hash(key + view)));

@@ -20,7 +20,8 @@ internal static class LifeFiles
     /// <param name="earlier">An earlier copy, whose unchanged files are shared.</param>
     /// <exception cref="ClusterException">A file is too large to be kept in memory.</exception>
     public static Task<DiskImage> CopyAsync(INode node, DiskImage earlier, TimeProvider time, CancellationToken stop) =>
-        Repeat.TryAsync(_ => CopyOnceAsync(node, earlier, stop), error => error is IOException, 3, TimeSpan.Zero, time, stop);
+        Repeat.TryAsync(
+            _ => CopyOnceAsync(node, earlier, stop), error => error is IOException, 3, TimeSpan.Zero, time, stop);
 
     /// <exception cref="IOException">A file vanished: pausing a wrapper script does not pause its child.</exception>
     private static async Task<DiskImage> CopyOnceAsync(INode node, DiskImage earlier, CancellationToken stop)
@@ -94,7 +95,7 @@ internal static class LifeFiles
             throw new ClusterException($"{file.Path} has {length >> 20} MB after a few writes: lives cannot copy it.");
         var bytes = new byte[length];
         stream.Position = 0;
-        stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        stream.ReadExactly(bytes);
         return earlier.Files.FirstOrDefault(one => (one.Path, one.Length, one.Mode) == (file.Path, length, file.Mode)
                 && one.ReadContent().Span.SequenceEqual(bytes))
             ?? DiskFile.Of(file.Path, bytes) with { Mode = file.Mode };

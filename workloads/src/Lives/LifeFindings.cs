@@ -40,10 +40,14 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
 
     /// <summary>Describes the violations that do not fail: listed ones, and those that the base has too.</summary>
     public IEnumerable<string> ListNotes() => _unlisted.DistinctBy(one => one.Key.Split('\n')[0])
-        .Select(one => $"not listed, but also in the base: {LifeViolations.Describe(one.Key.Split('\n')[0])} ({one.Value})")
-        .Concat(_known.IsEmpty ? [] : [$"known bugs seen: {string.Join(", ", _known.Keys.Order(StringComparer.Ordinal))}"]);
+        .Select(one =>
+            $"not listed, but also in the base: {LifeViolations.Describe(one.Key.Split('\n')[0])} ({one.Value})")
+        .Concat(_known.IsEmpty
+            ? [] : [$"known bugs seen: {string.Join(", ", _known.Keys.Order(StringComparer.Ordinal))}"]);
 
-    /// <summary>Records a fix if a bug's shortest life always shows it on the base, and never on the candidate.</summary>
+    /// <summary>
+    /// Records a fix if a bug's shortest life always shows it on the base, and never on the candidate.
+    /// </summary>
     public async Task DetectFixAsync(KnownIssue issue, LifeTrial trial, LifeLane lane, CancellationToken stop)
     {
         for (var count = 0; count < Replays / 2 && IsFixed() && !_bugs.Gone.Contains(issue); count++)
@@ -60,7 +64,9 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
             .FirstOrDefault(violation => LifeBugs.Find([issue], trial.Life, violation) is not null);
     }
 
-    /// <summary>Checks consecutive steps of a life. Returns those that may be continued, with their latest outcomes.</summary>
+    /// <summary>
+    /// Checks consecutive steps of a life. Returns those that may be continued, with their latest outcomes.
+    /// </summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
         // A violation says more than the difference that led to it, so violations come first.
@@ -92,7 +98,8 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
         {
             var known = LifeBugs.Find(_bugs.Open, life, violation);
             var closed = known is null ? LifeBugs.Find(_bugs.Closed, life, violation) : null;
-            var (inBase, key) = (trial.Base?[LifeOutcome.Violations].Contains(violation), $"{violation}\n{life.Fault?.Step.Name}");
+            var (inBase, key) =
+                (trial.Base?[LifeOutcome.Violations].Contains(violation), $"{violation}\n{life.Fault?.Step.Name}");
             if (known is not null && (inBase != false || _bugs.IsOutcomeOfFix(trial)))
                 KeepShortest(_known, known.Id, life);
             else if (inBase == true && closed is null)
@@ -156,6 +163,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
             _found[passed.Approval!] = passed;
         return trial;
 
-        static bool NeedsReplay(LifeChange change) => !change.CountsOnce || change is { Trial.Base: not null, Returns: null };
+        static bool NeedsReplay(LifeChange change) =>
+            !change.CountsOnce || change is { Trial.Base: not null, Returns: null };
     }
 }

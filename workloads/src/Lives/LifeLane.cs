@@ -5,14 +5,16 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>One runner of each build. Lanes work in parallel.</summary>
 /// <param name="baseline">Null if there is no base.</param>
 /// <param name="stored">Digests of the base's earlier outcomes, which spare it the lives that match.</param>
-internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, IStoredOutcomes? stored = null) : IAsyncDisposable
+internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, IStoredOutcomes? stored = null)
+    : IAsyncDisposable
 {
     public async Task<LifeTrial> RunAsync(Life life, bool isReplay, CancellationToken stop)
     {
         var running = candidate.RunAsync(life, isReplay, stop);
         if (baseline is null)
             return new(life, null, await running);
-        if (!isReplay && stored?.Has($"{life}") == true && await running is var same && stored.Matches($"{life}", $"{same}"))
+        if (!isReplay
+            && stored?.Has($"{life}") == true && await running is var same && stored.Matches($"{life}", $"{same}"))
             return new(life, same, same);
         var both = await Task.WhenAll(baseline.RunAsync(life, isReplay, stop), running);
 

@@ -50,7 +50,9 @@ internal sealed class LifeNode(INode node, TimeProvider time)
 
     public bool HasFailed => IsHalted || Exit is not null;
 
-    /// <param name="precedesLeader">Whether to wait only briefly, since it may need its leader to open its ports.</param>
+    /// <param name="precedesLeader">
+    /// Whether to wait only briefly, since it may need its leader to open its ports.
+    /// </param>
     public async Task StartAsync(DiskImage image, StartChange change, bool precedesLeader, CancellationToken stop)
     {
         await Starting.WaitAsync(stop);

@@ -109,7 +109,7 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
         _outcome.Add(
             LifeOutcome.Keys,
             $"version {own.Version}",
-            $"mode {Convert.ToString((int)(SidecarFile.Of(disk.Image)!.Mode ?? 0), 8)}",
+            $"mode {Convert.ToString((int)(SidecarFile.Of(disk.Image)!.Mode ?? UnixFileMode.None), 8)}",
             $"active: key {own.ActiveStorage} and key {own.ActiveRaft}",
             $"storage envelope: {own.StorageEnvelopeActive}",
             $"storage cutover: {NamePosition(own.StorageCutover)}",

@@ -11,7 +11,8 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// steps from there. A copy holds its cluster's addresses and wrapped keys, so runners cannot share copies.
 /// </remarks>
 /// <param name="create">Creates a cluster with this many nodes and groups, without starting it.</param>
-internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster>> create, TimeProvider time) : ILifeRunner
+internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster>> create, TimeProvider time)
+    : ILifeRunner
 {
     private const long MaxStoredBytes = 6 << 20;
     private const int MaxStoredStates = 400;

@@ -32,7 +32,8 @@ internal sealed class LifeStarts(LifeContext step)
     {
         var (life, abilities) = (step.Life, step.Cluster.Abilities);
         var flags = life.Step.Verb == "retry" ? step.State.Flags : ChooseFlags(life.Step);
-        if ((flags.Keks is not null && !abilities.ReplacesKek) || (flags.RotatesOnStartup && !abilities.RotatesOnStartup))
+        if ((flags.Keks is not null && !abilities.ReplacesKek)
+            || (flags.RotatesOnStartup && !abilities.RotatesOnStartup))
         {
             step.Outcome.Add(LifeOutcome.Answer, LifeOutcome.Unimplemented);
             return;
@@ -56,7 +57,8 @@ internal sealed class LifeStarts(LifeContext step)
         await raft.RemoveServerAsync(node.Id, step.Timeout, step.Stop);
         await step.SettleAsync(awaitsRegistration: false);
         step.State = step.State with { Flags = new() { Joins = true, Id = id } };
-        await node.StartAsync(step.State.Subject with { Files = [] }, step.State.Flags, precedesLeader: false, step.Stop);
+        await node.StartAsync(
+            step.State.Subject with { Files = [] }, step.State.Flags, precedesLeader: false, step.Stop);
         try
         {
             await raft.AddLearnerAsync(node.Id, node.Addresses.Raft, step.Timeout, step.Stop);

@@ -15,7 +15,8 @@ internal sealed class LifeBugsTests
     [Test]
     public void Every_violation_of_the_real_node_is_attributed()
     {
-        var all = RecordedLives.All.SelectMany(one => one.Value[LifeOutcome.Violations], (one, found) => (one.Key, found)).ToList();
+        var all = RecordedLives.All.SelectMany(
+            one => one.Value[LifeOutcome.Violations], (one, found) => (one.Key, found)).ToList();
 
         Assert.That(all, Has.Count.GreaterThan(500));
         Assert.That(all.Where(one => LifeBugs.Find(Shipped, Life.Parse(one.Key), one.found) is null), Is.Empty);
@@ -37,7 +38,8 @@ internal sealed class LifeBugsTests
     [TestCase("pair, restart, bootstrap, enable-storage, snapshot, restart raised, old sidecar+store+log @3", "U-27")]
     [TestCase("lone, write, restart wrong-groups", "U-120")]
     public void A_recorded_life_names_its_bugs(string life, string ids) => Assert.That(
-        RecordedLives.All[life][LifeOutcome.Violations].Select(found => LifeBugs.Find(Shipped, Life.Parse(life), found)?.Id)
+        RecordedLives.All[life][LifeOutcome.Violations].Select(
+            found => LifeBugs.Find(Shipped, Life.Parse(life), found)?.Id)
             .Distinct(StringComparer.Ordinal),
         Is.EquivalentTo(ids.Split(' ')));
 
@@ -45,7 +47,8 @@ internal sealed class LifeBugsTests
     public void No_recorded_violation_is_attributed_without_a_trigger(
         [Values($"{Sealed}, restart, write", "pair, bootstrap, enable-raft, lead", $"{Sealed}, restart wrong-kek")] string life)
     {
-        var all = RecordedLives.All.Values.SelectMany(outcome => outcome[LifeOutcome.Violations]).Distinct(StringComparer.Ordinal);
+        var all = RecordedLives.All.Values.SelectMany(outcome => outcome[LifeOutcome.Violations])
+            .Distinct(StringComparer.Ordinal);
 
         Assert.That(all.Where(found => LifeBugs.Find(Shipped, Life.Parse(life), found) is not null), Is.Empty);
     }
@@ -70,6 +73,7 @@ internal sealed class LifeBugsTests
     {
         var issue = new KnownIssue("K-1", "link") { Lives = [new(trigger) { Shows = [shows], Shortest = [life] }] };
 
-        Assert.That(() => LifeBugs.Validate([issue], "list"), Throws.TypeOf<MalformedInputException>().With.Message.Contains(message));
+        Assert.That(() => LifeBugs.Validate([issue], "list"), Throws.TypeOf<MalformedInputException>()
+            .With.Message.Contains(message));
     }
 }

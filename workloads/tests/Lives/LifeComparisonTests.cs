@@ -38,7 +38,8 @@ internal sealed class LifeComparisonTests
     [TestCase("pair, bootstrap, enable-storage, rotate-storage", LifeOutcome.Registry, null, null)]
     [TestCase("groups, bootstrap, restart", LifeOutcome.Keys, LifeOutcome.Status, NoRow)]
     [TestCase("pair, bootstrap, delete sidecar+log, restart", LifeOutcome.Queries, LifeOutcome.Stuck, "no node leads")]
-    [TestCase("pair, restart without enabled, bootstrap, enable-raft, lead", LifeOutcome.Writes, LifeOutcome.Peer, NoRow)]
+    [TestCase("pair, restart without enabled, bootstrap, enable-raft, lead",
+        LifeOutcome.Writes, LifeOutcome.Peer, NoRow)]
     public void State_that_has_not_settled_is_not_compared(string steps, string racing, string? name, string? fact)
     {
         var life = Life.Parse(steps);
@@ -73,10 +74,12 @@ internal sealed class LifeComparisonTests
         var report = await CompareAsync(hasBase ? Correct : null, once);
 
         var found = report.Differences.Single();
-        Assert.That((report.Verdict, found.Approval, found.Requests.Length), Is.EqualTo((Verdict.Invalid, (string?)null, 3)));
+        Assert.That(
+            (report.Verdict, found.Approval, found.Requests.Length), Is.EqualTo((Verdict.Invalid, (string?)null, 3)));
         var row = RequestFile.Parse(found.Reproduction!, "life.txt").Rows[^1];
         Assert.That(row.Check(new LifeOutcome().ToJson(), ""), Is.EqualTo(Verdict.Valid));
-        Assert.That(row.Check(once(Life.Parse("lone, rotate-raft"), 0, new()).ToJson(), ""), Is.EqualTo(Verdict.Invalid));
+        Assert.That(
+            row.Check(once(Life.Parse("lone, rotate-raft"), 0, new()).ToJson(), ""), Is.EqualTo(Verdict.Invalid));
     }
 
     [Test]
@@ -101,7 +104,8 @@ internal sealed class LifeComparisonTests
 
         Assert.That(lines, Has.Count.EqualTo(2));
         Assert.That((await CompareAsync(strict, Correct, approved: lines[0]!)).Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That((await CompareAsync(strict, Correct, approved: string.Join('\n', lines))).Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That((await CompareAsync(strict, Correct, approved: string.Join('\n', lines)))
+            .Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [Test]
@@ -110,7 +114,8 @@ internal sealed class LifeComparisonTests
         var reworded = When(_ => true, LifeOutcome.Queries, "new words");
         var epoch = When(life => life.Has("rotate-raft"), LifeOutcome.Keys, "key 3: Raft, epoch 1");
 
-        var report = await CompareAsync(Correct, (life, earlier, outcome) => epoch(life, earlier, reworded(life, earlier, outcome)));
+        var report = await CompareAsync(
+            Correct, (life, earlier, outcome) => epoch(life, earlier, reworded(life, earlier, outcome)));
 
         Assert.That(report.Differences.Select(report.Label), Is.EqualTo(["changed", "failed"]));
     }
@@ -133,7 +138,8 @@ internal sealed class LifeComparisonTests
     [TestCase(LifeViolations.StorageNonce, "failed")]
     public async Task A_fix_of_U_18_must_hold_in_every_phase(string left, string label)
     {
-        var old = When(life => life.Has("join") || life.Has("replace"), LifeOutcome.Violations, LifeViolations.ClearStore);
+        var old =
+            When(life => life.Has("join") || life.Has("replace"), LifeOutcome.Violations, LifeViolations.ClearStore);
         var partial = When(life => life.Has("replace") && life.Stage == "BSR", LifeOutcome.Violations, left);
 
         var report = await CompareAsync(old, partial, closed: "U-18");
@@ -144,7 +150,8 @@ internal sealed class LifeComparisonTests
     private static Build When(Func<Life, bool> applies, string name, string fact) =>
         (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
 
-    private static async Task<TwinReport> CompareAsync(Build? old, Build now, string approved = "", string? closed = null)
+    private static async Task<TwinReport> CompareAsync(
+        Build? old, Build now, string approved = "", string? closed = null)
     {
         await using var lane = new LifeLane(old is null ? null : new FakeRunner(old), new FakeRunner(now));
         var bugs = new LifeBugs([], [.. KnownIssueFile.ShippedIssues.Where(issue => issue.Id == closed)]);
@@ -167,7 +174,8 @@ internal sealed class LifeComparisonTests
         {
             var earlier = _runs[$"{life}"] = _runs.GetValueOrDefault($"{life}", -1) + 1;
             var outcome = build(life, earlier, new() { HasDecryptedValue = true });
-            return Task.FromResult(outcome.Add(LifeOutcome.Status, outcome.HasExit ? [] : [LifeOutcome.Runs]).Complete(life));
+            return Task.FromResult(
+                outcome.Add(LifeOutcome.Status, outcome.HasExit ? [] : [LifeOutcome.Runs]).Complete(life));
         }
 
         public Task StopAsync(CancellationToken stop) => Task.CompletedTask;

@@ -25,6 +25,7 @@ internal static class RecordedLives
                 .Complete(Life.Parse(fields[0])),
             StringComparer.Ordinal);
 
-        static string Describe(string error) => error is "" ? LifeOutcome.Runs : LifeOutcome.Exits + ErrorSignature.Of(error);
+        static string Describe(string error) =>
+            error is "" ? LifeOutcome.Runs : LifeOutcome.Exits + ErrorSignature.Of(error);
     }
 }

@@ -61,7 +61,8 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
             .Append((Place.NodeLog, Encoding.UTF8.GetBytes(output)));
         foreach (var (place, bytes) in contents)
         {
-            if (Written.Any(one => !rules.Allows(rules.Rank(one.Phase), place) && bytes.Span.IndexOf(one.Value.Span) >= 0))
+            if (Written.Any(
+                one => !rules.Allows(rules.Rank(one.Phase), place) && bytes.Span.IndexOf(one.Value.Span) >= 0))
                 found.Add(place == Place.RaftLog ? LifeViolations.ClearLog : LifeViolations.ClearStore);
             if (keys.Exists(key => bytes.Span.IndexOf(key) >= 0))
                 found.Add(LifeViolations.KeyOnDisk);

@@ -19,9 +19,12 @@ internal sealed class LifeAuditTests
     {
         var (audit, disk) = Empty.Add([Captured.Image("rotated")]);
 
-        Assert.That(disk.Rows.Select(row => row.Seal), Has.Member("key 3, n1, epoch 0").And.No.Member("does not decrypt"));
-        Assert.That(disk.Entries.Values.Select(entry => entry.Seal), Has.Member(DecodedDisk.Clear).And.Some.StartsWith("key 4,"));
-        Assert.That(disk.Registry.Where(row => row.KeyId == 1).Select(row => DecodedDisk.NameNode(row.Node)), Is.EquivalentTo(["n1", "n2", "n3"]));
+        Assert.That(
+            disk.Rows.Select(row => row.Seal), Has.Member("key 3, n1, epoch 0").And.No.Member("does not decrypt"));
+        Assert.That(disk.Entries.Values.Select(entry => entry.Seal), Has.Member(DecodedDisk.Clear)
+            .And.Some.StartsWith("key 4,"));
+        Assert.That(disk.Registry.Where(row => row.KeyId == 1)
+            .Select(row => DecodedDisk.NameNode(row.Node)), Is.EquivalentTo(["n1", "n2", "n3"]));
         Assert.That((disk.Snapshot!.RaftCutover, audit.LastKeyId), Is.EqualTo((disk.Sidecar!.RaftCutover, 4u)));
     }
 
@@ -31,7 +34,8 @@ internal sealed class LifeAuditTests
         var (audit, disk) = Empty.Add([Captured.Image("phase2")]).Audit.Add([Captured.Image("rotated")]);
 
         Assert.That(audit.Check(disk, ""), Is.Empty);
-        Assert.That(disk.Nonces.Select(nonce => nonce.Purpose).Distinct(), Is.EquivalentTo([KeyPurpose.Storage, KeyPurpose.Raft]));
+        Assert.That(disk.Nonces.Select(nonce => nonce.Purpose)
+            .Distinct(), Is.EquivalentTo([KeyPurpose.Storage, KeyPurpose.Raft]));
     }
 
     [TestCase(Phase.Phase0, new string[0])]
@@ -41,7 +45,8 @@ internal sealed class LifeAuditTests
     {
         var written = Upstream.WalBeginningCanaries[0];
 
-        var (audit, disk) = Empty.Reach(phase).Acknowledge(written.Key, written.Value.ToArray()).Add([Captured.Image("phase0")]);
+        var (audit, disk) =
+            Empty.Reach(phase).Acknowledge(written.Key, written.Value.ToArray()).Add([Captured.Image("phase0")]);
 
         Assert.That(audit.Check(disk, ""), Is.EquivalentTo(expected));
         Assert.That((disk.HasRow(written), disk.HasRow(written with { Key = "absent" })), Is.EqualTo((true, false)));
@@ -53,7 +58,8 @@ internal sealed class LifeAuditTests
         var (audit, disk) = Empty.Add([Captured.Image("phase1")]);
         var key = isKek ? Upstream.Kek : KeyWrap.Unwrap(Upstream.Kek, disk.Sidecar!.Keys[1].Wrapped.Span)!;
 
-        Assert.That(audit.Check(disk, $"bad key {Convert.ToHexStringLower(key)}"), Is.EqualTo([LifeViolations.KeyOnDisk]));
+        Assert.That(
+            audit.Check(disk, $"bad key {Convert.ToHexStringLower(key)}"), Is.EqualTo([LifeViolations.KeyOnDisk]));
     }
 
     [Test]

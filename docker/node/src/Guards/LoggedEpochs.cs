@@ -18,7 +18,8 @@ internal static class LoggedEpochs
     private const int KeyIdOffset = 2, NodeOffset = 6, EpochOffset = 8;
 
     /// <exception cref="EncryptionException"><see cref="EncryptionError.LocalEpochRollback"/>.</exception>
-    public static void Require(Sidecar sidecar, Keystore keys, NodeIdentity node, ulong applied, IEnumerable<Entry> entries)
+    public static void Require(
+        Sidecar sidecar, Keystore keys, NodeIdentity node, ulong applied, IEnumerable<Entry> entries)
     {
         foreach (var entry in entries.Where(entry => entry.Index > Math.Max(applied, sidecar.RaftAppliedIndex)))
         {

@@ -12,7 +12,8 @@ namespace Elastickv.Jepsen.Cli.Tests.Twins;
 internal sealed class LiveLifeTests
 {
     public static LifeRunner CreateRunner(string folder, string? defect = null) => LifeSession.CreateRunner(
-        Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null), RandomPlans.Defaults with { Defect = defect }, folder);
+        Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null),
+            RandomPlans.Defaults with { Defect = defect }, folder);
 
     [Test]
     public async Task A_life_branches_from_stored_folders()
@@ -22,7 +23,8 @@ internal sealed class LiveLifeTests
         var trunk = Life.Parse("lone, bootstrap, enable-storage, write");
 
         var refused = await runner.RunAsync(trunk.Then("restart wrong-kek"), isReplay: false, CancellationToken.None);
-        var restarted = await runner.RunAsync(trunk.Then("restart").Then("write"), isReplay: false, CancellationToken.None);
+        var restarted =
+            await runner.RunAsync(trunk.Then("restart").Then("write"), isReplay: false, CancellationToken.None);
 
         Assert.That(refused.Exit, Does.Contain("unwrap"));
         Assert.That(restarted[LifeOutcome.Rows], Is.SupersetOf(["r.3: key 1, n1, epoch 0", "s.5: key 1, n1, epoch 1"]));

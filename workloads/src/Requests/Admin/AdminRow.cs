@@ -30,7 +30,8 @@ internal static partial class AdminRow
     public static Life? Continue(Life? life, Request row) => (row.Operation, life) switch
     {
         (Start, _) => BeginsLife(row) ? Life.Parse(row.Arguments) : null,
-        (Step, null) => throw new FormatException("STEP needs a life: begin with START lone, START pair or START groups"),
+        (Step, null) =>
+            throw new FormatException("STEP needs a life: begin with START lone, START pair or START groups"),
         (Step, _) => life.Then(row.Arguments),
         (_, null) => null,
         _ => throw new FormatException($"{row.Operation} is not a step of a life: use STEP, or START 1 1"),
@@ -65,7 +66,8 @@ internal static partial class AdminRow
             (Start, [[>= '1' and <= '5'], [>= '1' and <= '5']]) or (Lead or Kill or Join, []) => null,
             (Start, _) when BeginsLife(row) => null,
             (Start, _) => "the numbers of nodes and of groups, each from 1 to 5, or lone, pair or groups",
-            (Step, _) => LifeSteps.Find(row.Arguments.Split(" @")[0]) is not null && row.Port == (1, 1) ? null : "no node",
+            (Step, _) =>
+                LifeSteps.Find(row.Arguments.Split(" @")[0]) is not null && row.Port == (1, 1) ? null : "no node",
             (Lead or Kill or Join, _) => $"only a node, as in {row.Operation}:n2",
             (Restart, [] or [Wiped] or ["without", ..] or [Wiped, "without", ..]) => null,
             (Restart, [With, var flag, ..]) when flag.IndexOf('=', StringComparison.Ordinal) > 0 => null,

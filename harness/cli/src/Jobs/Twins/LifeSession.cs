@@ -15,7 +15,8 @@ internal static class LifeSession
 
     public static LifeRunner CreateRunner(RunSubject build, PlanSettings settings, string folder) => new(
         (nodes, groups, stop) => BenchCluster.CreateAsync(
-            build, nodes, LifeRunner.Tune(settings.Tuning, groups), settings.Defect, Path.Combine(folder, $"{nodes}-{groups}"), stop),
+            build, nodes, LifeRunner.Tune(
+                settings.Tuning, groups), settings.Defect, Path.Combine(folder, $"{nodes}-{groups}"), stop),
         TimeProvider.System);
 
     public static async Task<TwinReport> RunAsync(
@@ -30,7 +31,8 @@ internal static class LifeSession
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
             stored)).ToList();
-        var bugs = new LifeBugs([.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))], request.Catalogue.Fixed)
+        var bugs =
+            new LifeBugs([.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))], request.Catalogue.Fixed)
         {
             Gone = [.. request.Proved],
         };

@@ -26,5 +26,6 @@ internal sealed record LivesResult(AnswersResult Stored) : IStageResult
         };
     }
 
-    public IStageResult Merge(IStageResult later) => new LivesResult((AnswersResult)Stored.Merge(((LivesResult)later).Stored));
+    public IStageResult Merge(IStageResult later) =>
+        new LivesResult((AnswersResult)Stored.Merge(((LivesResult)later).Stored));
 }
