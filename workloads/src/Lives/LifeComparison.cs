@@ -88,8 +88,10 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         async Task ExtendAsync(List<Life> batch, LifeLane lane)
         {
             foreach (var life in batch.TakeWhile(_ => !IsOver(findings)))
-                Offer(await CheckAsync(
-                    await RunWithFollowUpsAsync(life, lane, stop), lane, findings, stop), explorer, lane);
+            {
+                var trials = await RunWithFollowUpsAsync(life, lane, stop);
+                Offer(await CheckAsync(trials, lane, findings, stop), explorer, lane);
+            }
         }
     }
 
@@ -175,20 +177,22 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         var why = findings.IsFull ? $"after {findings.Failures} failures"
             : _tier > LastTier ? "for the nightly" : "for lack of time";
         var isVacuous = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"]);
+        var left = findings.ListVarying().ToList();
+        if (explorer.Unsupported.Count > 0)
+            left.Insert(0, $"the build lacks {string.Join(", ", explorer.Unsupported)}");
+        if (_tier < covered.Length)
+            left.Insert(0, $"tier {_tier} ({covered[_tier]}) is left unfinished, {why}");
+        var done = $"{_steps} steps were checked in lives of up to {_longest}, "
+            + $"with {_taken.Count} of {LifeSteps.All.Length} kinds of step"
+            + (_tier == 0 ? "" : $". Covered: {string.Join("; ", covered.Take(_tier))}");
+        var compared = new TwinProtocol(LifeChange.Protocol, _equal, _decrypted, _taken.Count, []);
         return empty with
         {
-            Protocols = NeedsFirstTier
-                || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
+            Protocols = NeedsFirstTier || _decrypted > 0 ? [compared] : [],
             Differences = [.. findings.Differences],
             Doubts = NeedsFirstTier && isVacuous ? [$"the shortest lives were not all run: {_steps} steps were"] : [],
-            NotCompared =
-                Label(covered.Skip(_tier).Take(1).Select(what => $"tier {_tier} ({what}) is left unfinished, {why}")
-                .Concat(explorer.Unsupported.Take(1)
-                    .Select(_ => $"the build lacks {string.Join(", ", explorer.Unsupported)}"))
-                .Concat(findings.ListVarying())),
-            Notes = Label(findings.ListNotes().Prepend(
-                $"{_steps} steps were checked in lives of up to {_longest}, with {_taken.Count} of {LifeSteps.All.Length} kinds "
-                + $"of step{(_tier == 0 ? "" : $". Covered: {string.Join("; ", covered.Take(_tier))}")}")),
+            NotCompared = Label(left),
+            Notes = Label(findings.ListNotes().Prepend(done)),
         };
 
         static ImmutableArray<string> Label(IEnumerable<string> lines) =>

@@ -46,10 +46,9 @@ internal sealed class LifeExplorer(ulong seed)
                 var key = $"{next.World} {stage} {state.Life.Fault?.Step.Name} {next.Step.Name} {detail}";
                 string[] all = ["", .. features, string.Concat(features)];
 
-                // Faults are the majority of steps, so they meet single features one tier later.
-                var due = rank.Tier == Tiers - 1 ? all.Length
-                    : rank.Tier > Math.Max(1, first) + (next.Fault is null && next.World == Life.Lone ? 0 : 1)
-                        ? all.Length - 1 : 1;
+                // Faults and larger clusters cost the most, so they meet single features one tier later.
+                var lastCoarse = Math.Max(1, first) + (next.Fault is null && next.World == Life.Lone ? 0 : 1);
+                var due = rank.Tier == Tiers - 1 ? all.Length : rank.Tier > lastCoarse ? all.Length - 1 : 1;
                 if (all.Take(due).All(view => _covered.Contains(Hash(key + view))))
                     continue;
                 _covered.UnionWith(all.Select(view => Hash(key + view)));

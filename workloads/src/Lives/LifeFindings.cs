@@ -50,7 +50,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     /// </summary>
     public async Task DetectFixAsync(KnownIssue issue, LifeTrial trial, LifeLane lane, CancellationToken stop)
     {
-        for (var count = 0; count < Replays / 2 && IsFixed() && !_bugs.Gone.Contains(issue); count++)
+        for (var count = 0; count < Replays && IsFixed() && !_bugs.Gone.Contains(issue); count++)
             trial = await lane.RunAsync(trial.Life, isReplay: true, stop);
         if (!IsFixed())
             return;

@@ -21,10 +21,12 @@ internal sealed class LifeAuditTests
 
         Assert.That(
             disk.Rows.Select(row => row.Seal), Has.Member("key 3, n1, epoch 0").And.No.Member("does not decrypt"));
-        Assert.That(disk.Entries.Values.Select(entry => entry.Seal), Has.Member(DecodedDisk.Clear)
-            .And.Some.StartsWith("key 4,"));
-        Assert.That(disk.Registry.Where(row => row.KeyId == 1)
-            .Select(row => DecodedDisk.NameNode(row.Node)), Is.EquivalentTo(["n1", "n2", "n3"]));
+        Assert.That(
+            disk.Entries.Values.Select(entry => entry.Seal),
+            Has.Member(DecodedDisk.Clear).And.Some.StartsWith("key 4,"));
+        Assert.That(
+            disk.Registry.Where(row => row.KeyId == 1).Select(row => DecodedDisk.NameNode(row.Node)),
+            Is.EquivalentTo(["n1", "n2", "n3"]));
         Assert.That((disk.Snapshot!.RaftCutover, audit.LastKeyId), Is.EqualTo((disk.Sidecar!.RaftCutover, 4u)));
     }
 
@@ -34,8 +36,9 @@ internal sealed class LifeAuditTests
         var (audit, disk) = Empty.Add([Captured.Image("phase2")]).Audit.Add([Captured.Image("rotated")]);
 
         Assert.That(audit.Check(disk, ""), Is.Empty);
-        Assert.That(disk.Nonces.Select(nonce => nonce.Purpose)
-            .Distinct(), Is.EquivalentTo([KeyPurpose.Storage, KeyPurpose.Raft]));
+        Assert.That(
+            disk.Nonces.Select(nonce => nonce.Purpose).Distinct(),
+            Is.EquivalentTo([KeyPurpose.Storage, KeyPurpose.Raft]));
     }
 
     [TestCase(Phase.Phase0, new string[0])]

@@ -13,7 +13,8 @@ internal sealed class LiveLifeTests
 {
     public static LifeRunner CreateRunner(string folder, string? defect = null) => LifeSession.CreateRunner(
         Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null),
-            RandomPlans.Defaults with { Defect = defect }, folder);
+        RandomPlans.Defaults with { Defect = defect },
+        folder);
 
     [Test]
     public async Task A_life_branches_from_stored_folders()

@@ -13,10 +13,17 @@ internal static class LifeSession
 {
     private const int MaxLanes = 8;
 
+    /// <summary>The limit with containers: a lane needs six networks, and a Docker Engine has about 30.</summary>
+    private const int MaxContainerLanes = 3;
+
     public static LifeRunner CreateRunner(RunSubject build, PlanSettings settings, string folder) => new(
         (nodes, groups, stop) => BenchCluster.CreateAsync(
-            build, nodes, LifeRunner.Tune(
-                settings.Tuning, groups), settings.Defect, Path.Combine(folder, $"{nodes}-{groups}"), stop),
+            build,
+            nodes,
+            LifeRunner.Tune(settings.Tuning, groups),
+            settings.Defect,
+            Path.Combine(folder, $"{nodes}-{groups}"),
+            stop),
         TimeProvider.System);
 
     public static async Task<TwinReport> RunAsync(
@@ -27,15 +34,13 @@ internal static class LifeSession
         using var disks = TemporaryFolder.Create("lives");
 
         // Nodes spend much of a life waiting for their timers, so there are more lanes than cores.
-        var lanes = Enumerable.Range(1, Math.Min(MaxLanes, 2 * Environment.ProcessorCount)).Select(lane => new LifeLane(
+        var most = request.Node.Driver == RunSubject.DockerDriver ? MaxContainerLanes : MaxLanes;
+        var lanes = Enumerable.Range(1, Math.Min(most, 2 * Environment.ProcessorCount)).Select(lane => new LifeLane(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
             stored)).ToList();
-        var bugs =
-            new LifeBugs([.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))], request.Catalogue.Fixed)
-        {
-            Gone = [.. request.Proved],
-        };
+        var open = request.Known.Where(issue => issue.IsExpectedOf(request.Node));
+        var bugs = new LifeBugs([.. open], request.Catalogue.Fixed) { Gone = [.. request.Proved] };
         var comparison = new LifeComparison(lanes, bugs, TimeProvider.System)
         {
             Budget = request.LivesDuration,
@@ -45,7 +50,8 @@ internal static class LifeSession
             Progress = print,
             Proven = request.Proven,
         };
-        print($"{LifeChange.Protocol}: sequences of admin calls, restarts and damage, for {(int)comparison.Budget.TotalSeconds} s");
+        print($"{LifeChange.Protocol}: sequences of admin calls, restarts and damage, "
+            + $"for {(int)comparison.Budget.TotalSeconds} s");
         try
         {
             return await comparison.RunAsync(empty, stop);
