@@ -66,7 +66,6 @@ public static class WorkloadCatalogue
     /// <summary>The default workload mix, as a comma-separated list.</summary>
     public static string Usual { get; } = string.Join(Separator, All.Where(kind => kind.IsUsual).Select(kind => kind.Name));
 
-    /// <summary>Creates the mix of workloads that a plan names.</summary>
     /// <exception cref="PlanException">There is no such workload, or one is named twice.</exception>
     public static IWorkload Create(Plan plan, TimeProvider time, ClientKind client = ClientKind.Strict) =>
         new Mix(

@@ -17,7 +17,6 @@ public sealed class EveryOrder
         _placed = new bool[_calls.Length];
     }
 
-    /// <summary>The number of search steps taken so far.</summary>
     public long Steps { get; private set; }
 
     public bool IsLinearizable() => Extend(OperationValue.Nil);

@@ -18,7 +18,6 @@ public sealed class SyntheticRegisters(int seed)
     private long _index;
     private bool _planted;
 
-    /// <summary>The number of operations to invoke.</summary>
     public required int Operations { get; init; }
 
     public int Keys { get; init; } = 1;
@@ -31,7 +30,6 @@ public sealed class SyntheticRegisters(int seed)
     /// <summary>The share of writes that end without known outcome.</summary>
     public double IndeterminateShare { get; init; }
 
-    /// <summary>The share of operations that are reads.</summary>
     public double ReadShare { get; init; } = 0.5;
 
     /// <summary>The share of the other operations that are compare-and-sets.</summary>

@@ -14,7 +14,6 @@ public sealed class SyntheticTransactions(int seed)
     private int _nextProcess;
     private long _index;
 
-    /// <summary>The number of transactions to invoke.</summary>
     public required int Transactions { get; init; }
 
     public int ActiveKeys { get; init; } = 30;

@@ -47,8 +47,8 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
     }
 
     /// <summary>
-    /// Selects the finding that represents a cause. For a node stop, the timeline is preferred to the node's log;
-    /// otherwise derived findings are preferred to those of checkers.
+    /// Selects the finding that represents a cause. If a node stopped, a finding from the timeline is preferred to one
+    /// from the node's log. Otherwise a finding made during cause analysis is preferred to a checker's.
     /// </summary>
     private static Clue FindFirst(List<Clue> proofs, Clue strongest)
     {

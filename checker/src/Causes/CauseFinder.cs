@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Groups findings by their explanation, so that one bug is one cause. Each finding starts with a signature of its own.
-/// Rules then list it under the bug that it results from, or give it the signature of a better explanation.
+/// Groups findings so that each bug is reported as one cause. Findings are grouped by a signature text. Rules list a
+/// finding under the bug that it results from, or change its signature to that of a better explanation.
 /// </summary>
 public static class CauseFinder
 {
@@ -94,7 +94,9 @@ public static class CauseFinder
            },
     ];
 
-    /// <summary>Attaches each summary or omitted-count finding to a detailed finding of the same checker.</summary>
+    /// <summary>
+    /// Lists each finding that only summarizes or counts others under a detailed finding of the same checker.
+    /// </summary>
     private static void FollowDetails(List<Clue> clues)
     {
         foreach (var summary in clues.Where(clue =>

@@ -58,8 +58,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             fault.Covers(operation.Time, StepDownTime) && Deposes(fault, operation.Node));
 
     /// <summary>
-    /// Checks whether a fault could have taken the leadership from a node. A transfer deposes the leader at its start,
-    /// because its target may be the successor.
+    /// Checks whether a fault could have taken the leadership from a node. For a leadership transfer, the node must
+    /// have been a possible leader when the fault began, because the fault's target may be the new leader.
     /// </summary>
     private bool Deposes(Period fault, string? node) => !NodeStops.HasSpoiltDisk(run, node, fault.End ?? long.MaxValue)
         && (fault.Does(FaultActions.TransfersLeadership) && _leadership.IsKnown
@@ -191,8 +191,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// Attributes wrong reads of other data types to a repeated register write, if their key was written through the
-    /// same node within a second of it. The disks prove repetition only for registers.
+    /// Attributes wrong reads of non-register keys to a register write that was applied twice, if the key was written
+    /// through the same node within a second of that write. The disks can prove a repeated write only for registers.
     /// </summary>
     private void FollowRepeatedWrites()
     {

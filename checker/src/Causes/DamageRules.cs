@@ -67,8 +67,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         [.. FindUnexplained(matches).GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList())];
 
     /// <summary>
-    /// Attributes a start that should have been refused to a more specific one: a node that starts without one flag
-    /// also starts without several.
+    /// Merges findings about starts that a node should have refused, keeping the more specific one as the cause. A node
+    /// that starts with one required flag missing also starts with several missing.
     /// </summary>
     private void FollowNarrowerStarts()
     {
@@ -162,7 +162,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         return installed || logs.FindRestoredSnapshots(node).Any() ? "snapshot" : null;
     }
 
-    /// <summary>Attributes a lagging sidecar to the final stop of its node.</summary>
+    /// <summary>Attributes an outdated sidecar (key file) to its node having stopped and never restarted.</summary>
     private void FollowDeaths()
     {
         foreach (var clue in FindUnexplained(clue => IsSidecarLag(clue) && !_damaged.ContainsKey(clue.Node ?? "")))
@@ -202,8 +202,9 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue.Finding));
 
     /// <summary>
-    /// Attributes cleartext in snapshots to cleartext in stores, or the reverse if only restored stores have any. Also
-    /// attributes envelope-related halts to a cleartext or corrupt log entry.
+    /// Attributes cleartext in snapshots to cleartext in stores, or the reverse if every affected store is on a node
+    /// that joined later or installed a snapshot. Also attributes halts over encryption envelopes to a cleartext or
+    /// corrupt log entry.
     /// </summary>
     private void FollowClearData()
     {

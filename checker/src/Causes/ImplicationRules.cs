@@ -13,8 +13,8 @@ internal static class ImplicationRules
     private const string ReplicasDiffer = "replicas-differ";
 
     /// <summary>
-    /// The implications among disk findings, in order of application. The root of one may itself be attributed by a
-    /// later one.
+    /// The rules for which disk finding explains which others, in the order applied. A later rule may explain the cause
+    /// that an earlier rule found.
     /// </summary>
     private static readonly ImmutableArray<Implication> OnDisks =
     [
@@ -72,8 +72,8 @@ internal static class ImplicationRules
     }
 
     /// <summary>
-    /// Attributes all findings of an implied signature to a root finding if any one is related to it, because checkers
-    /// report only a sample.
+    /// Applies one rule of which finding explains which others. Once one finding is explained, so are all with the same
+    /// signature, because checkers report only a sample.
     /// </summary>
     private static void Apply(Implication implication, List<Clue> clues, Predicate<Clue> isRoot)
     {
@@ -98,8 +98,8 @@ internal static class ImplicationRules
     private static bool SameKey(Clue root, Clue other) => ClientKey(root) is { } key && key == ClientKey(other);
 
     /// <summary>
-    /// Checks whether two findings have the same key, or <c>other</c> has the root's key without its trailing number,
-    /// as a finding about all bank accounts does.
+    /// Checks whether two findings have the same key, or <c>other</c> names the whole family of numbered keys, such as
+    /// all bank accounts, that the key of <c>root</c> belongs to.
     /// </summary>
     private static bool SameKeyOrFamily(Clue root, Clue other) =>
         SameKey(root, other) || (ClientKey(root) is { } key && key.TrimEnd("0123456789".ToCharArray()) == ClientKey(other));
@@ -110,7 +110,8 @@ internal static class ImplicationRules
         SameNode(root, other) && other.Finding.Variant?.Contains("sidecar", StringComparison.Ordinal) == true;
 
     /// <summary>
-    /// Returns a finding's key without its ending and without a storage prefix such as <c>!redis|str|</c>.
+    /// Returns a finding's key without any generated suffix of special characters or storage prefix such as
+    /// <c>!redis|str|</c>.
     /// </summary>
     private static string? ClientKey(Clue clue) =>
         KeyEndings.Remove(clue.Finding.Key) is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;

@@ -38,9 +38,9 @@ internal static class LoggedPanics
     }
 
     /// <summary>
-    /// Finds panics quoted in replies to clients and admin calls. The findings cite no operation, so a known issue for
-    /// the failed request does not cover the panic. A disk fault on any node exempts a panic, because requests are
-    /// forwarded.
+    /// Finds panics quoted in replies to clients and admin calls. The findings cite no operation, so that a known issue
+    /// about the failed request cannot hide the panic. Panics during a disk fault on any node are ignored, because
+    /// nodes forward requests.
     /// </summary>
     private static IEnumerable<Finding> FindInReplies(RunRecord run)
     {
@@ -72,8 +72,8 @@ internal static class LoggedPanics
     };
 
     /// <summary>
-    /// Whether the timeline has the same crash, on this node or as a violation on any. A recorded stack may be cut off
-    /// before the node's own frames.
+    /// Checks whether the timeline already records this crash, either for this node or as an unprovoked stop of any
+    /// node. If the recorded stack was cut off before the node's own frames, the messages are compared.
     /// </summary>
     private static bool IsRecorded(ImmutableArray<NodeStop> stops, string node, NodeError crash) => stops.Any(stop =>
         (stop.Node == node || stop.Kind == NodeStopKind.Unprovoked)

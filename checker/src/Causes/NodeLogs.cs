@@ -13,7 +13,10 @@ internal sealed class NodeLogs(RunRecord run)
 
     private readonly Dictionary<string, List<(NodeError Error, Finding Place)>> _reports = new(StringComparer.Ordinal);
 
-    /// <summary>Finds the crash of an event that recorded only the last line of the stack.</summary>
+    /// <summary>
+    /// Looks up the full crash report in a node's log, given the last line of its stack, which is all that the timeline
+    /// recorded.
+    /// </summary>
     /// <param name="ordinal">How many earlier events of the node have the same line.</param>
     public NodeError? FindCrash(string? node, string lastLine, int ordinal) =>
         node is null ? null : Reports(node).Select(report => report.Error)

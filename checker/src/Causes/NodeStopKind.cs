@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>The reason for a node's exit or refused start.</summary>
 internal enum NodeStopKind
 {
     /// <summary>The node had no reason to stop.</summary>

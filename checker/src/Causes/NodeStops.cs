@@ -15,7 +15,9 @@ internal static partial class NodeStops
     /// <summary>The exit code with which Go's race detector ends a process.</summary>
     private const int RaceCode = 66;
 
-    /// <summary>The reasons of starts that must be refused.</summary>
+    /// <summary>
+    /// The labels of the sabotaged starts that a node must refuse, such as a start with the wrong KEK.
+    /// </summary>
     public static ImmutableArray<string> TamperedStarts { get; } =
     [
         StartReason.WipedSidecar,

@@ -5,7 +5,10 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <summary>Finds transactions whose appends did not all take effect equally often.</summary>
 internal static class TornTransactions
 {
-    /// <summary>Returns the keys that such transactions append to, going by the last read of each key.</summary>
+    /// <summary>
+    /// Returns the keys of transactions whose appends did not all take effect equally often, judged by the last read of
+    /// each key.
+    /// </summary>
     public static HashSet<string> FindKeys(History history)
     {
         var lastReads = new Dictionary<string, (long Invoked, OperationValue List)>(StringComparer.Ordinal);

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Downgrades consistency violations to inconclusive if the log entries or rows of their key have an unknown format.
-/// Without that evidence, they cannot be distinguished from known bugs.
+/// Downgrades a consistency violation to inconclusive if the log entries or stored rows of its key cannot be decoded.
+/// They are needed to tell the violation from known bugs.
 /// </summary>
 internal static class UnreadKeys
 {

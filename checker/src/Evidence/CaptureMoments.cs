@@ -18,10 +18,8 @@ internal sealed class CaptureMoments
         _duringTheRun = [.. run.Timeline.Where(happened => happened.Kind == RunEventKind.Capture && happened.Time < healed).Select(happened => happened.Name)];
     }
 
-    /// <summary>Checks whether an image belongs to the run's last capture.</summary>
     public bool IsLast(DiskImage image) => IsLast(image.Label);
 
-    /// <summary>Whether a label is that of the last capture.</summary>
     public bool IsLast(string label) => string.Equals(label, _last, StringComparison.Ordinal);
 
     /// <summary>Checks whether an image was captured before the faults were healed.</summary>

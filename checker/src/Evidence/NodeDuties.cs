@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 internal sealed class NodeDuties
 {
     /// <summary>
-    /// The time allowed for writer registration. A node polls every second, waits up to 5 s for its leader, and retries
-    /// after 5 s.
+    /// The time allowed for a node to register as a writer. It polls every second, waits up to 5 s per attempt, and
+    /// backs off from 100 ms up to 5 s between attempts.
     /// </summary>
     private const long RegistrationNanoseconds = 15_000_000_000;
 
@@ -55,8 +55,8 @@ internal sealed class NodeDuties
         && (_run.Timeline.IsEmpty || (_healed is not null && !(CaptureOf(image)?.Time < _healed.Time)));
 
     /// <summary>
-    /// Checks whether the node itself wrote its final sidecar. One that failed to restart may hold a file that the
-    /// suite forged or rebuilt; the original was recorded earlier.
+    /// Checks whether the node itself wrote its final sidecar. A node that failed to restart may instead hold a sidecar
+    /// that the suite forged or rebuilt, after recording the original.
     /// </summary>
     public bool OwnsSidecar(DiskImage image) => IsSettled(image) || (IsAfterHealing(image) && RanWhenHealed(image.Node)
         && !EventsOf(image.Node).Any(

@@ -21,8 +21,8 @@ public static class Phase
     public static ImmutableArray<string> All { get; } = [Phase0, Bootstrapped, Phase1, RotatedStorage, Phase2, RotatedRaft, Rewritten];
 
     /// <summary>
-    /// Returns the phases that a timeline reached. It drops an unproven <c>rewritten</c> phase, which earlier releases
-    /// recorded after any raft key retirement.
+    /// Returns the rollout phases that a timeline reached. <c>rewritten</c> counts only if the steps that it requires
+    /// had completed, because earlier releases recorded it after any Raft key retirement.
     /// </summary>
     internal static ImmutableArray<string> ListReached(ImmutableArray<RunEvent> timeline) =>
     [
@@ -33,7 +33,10 @@ public static class Phase
            select entry.Name,
     ];
 
-    /// <summary>Whether both envelopes are on and the old rows were rewritten. A plan may leave out any step.</summary>
+    /// <summary>
+    /// Checks whether the completed rollout steps enabled both storage and Raft encryption and re-encrypted the old
+    /// rows. Each is checked, because a plan may omit any step.
+    /// </summary>
     internal static bool CanBeRewritten(Func<string, bool> isDone) =>
         isDone("enable-storage-envelope") && isDone("enable-raft-envelope")
         && (isDone("rewrite-values") || (isDone("rotate-storage") && isDone("retire-storage-key")));

@@ -14,8 +14,8 @@ public sealed record RunEvent(long Time, string Kind, string Name, ImmutableArra
     public const int CurrentVersion = 2;
 
     /// <summary>
-    /// The typed fields, or null for an event that has none. An event made from its detail alone, as in version 1, is
-    /// upgraded here.
+    /// The event's typed fields, or null if it has none. If they were not set, as in version 1 timelines, they are
+    /// parsed from the <c>Detail</c> text.
     /// </summary>
     public EventData? Data { get => field ?? TimelineUpgrade.Parse(Kind, Name, Detail); init; }
 

@@ -15,6 +15,6 @@ public enum DraftBounds
     /// <summary>Limits matches only by the findings' signatures.</summary>
     Signature,
 
-    /// <summary>There is no explanation, and the entry matches by symptom.</summary>
+    /// <summary>The drafted known-issue entry has no matching rules, and matches by symptom alone.</summary>
     None,
 }

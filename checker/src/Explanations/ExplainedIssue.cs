@@ -7,7 +7,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <param name="Explains">The evidence that it explains.</param>
 public sealed record ExplainedIssue(string Id, string Label, ImmutableArray<IssueExplanation> Explains)
 {
-    /// <summary>A human-readable description of the bug.</summary>
     public string? Summary { get; init; }
 
     /// <summary>Whether the run avoided or worked around the bug, so that it is not expected to occur.</summary>

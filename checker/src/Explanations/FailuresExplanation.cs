@@ -20,14 +20,14 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     public IssueTrigger? When { get; init; }
 
     /// <summary>
-    /// Whether the error begins an outage of writes while the trigger's node leads. Writes through every node may then
-    /// fail with any error, until one succeeds or the trigger's effect ends.
+    /// Whether the error blocks all writes while the affected node is leader. Writes through any node may then fail
+    /// with any error, until a write succeeds or the trigger's time window ends.
     /// </summary>
     public bool StopsWrites { get; init; }
 
     /// <summary>
-    /// Other evidence of the error, such as a line in the node's log, for clients that see only a timeout. While its
-    /// effect lasts, any failure counts as one with the error.
+    /// An event that reveals the error when clients see only a timeout, such as a line in the node's log. Within that
+    /// event's time window, every failure counts as having the error.
     /// </summary>
     public IssueTrigger? ShownBy { get; init; }
 

@@ -108,7 +108,6 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
         return _failures.TryAdd(attempt.Completion.Index, Issue);
     }
 
-    /// <summary>Returns the run with every correction.</summary>
     public RunRecord ApplyTo(RunRecord run) => Version == 0
         ? run
         : run with

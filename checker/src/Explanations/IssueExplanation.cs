@@ -63,8 +63,8 @@ public abstract record IssueExplanation
             : DamagedKeys.Of(evidence).Diagnose(result, isExcused);
 
     /// <summary>
-    /// Attributes incorrect command executions with accepted names to the issue, along with later errors on the keys
-    /// they damaged.
+    /// Attributes to the known issue each wrongly executed request whose label <c>accepts</c> matches, and later errors
+    /// on the keys that those requests damaged.
     /// </summary>
     internal static void AcceptSteps(ExplanationContext context, Predicate<string> accepts)
     {

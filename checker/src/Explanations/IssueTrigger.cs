@@ -13,7 +13,10 @@ public sealed record IssueTrigger(TriggerEvent Event)
     /// <summary>A regular expression for the node's error at a refused start or a failed step.</summary>
     public string? Error { get; init; }
 
-    /// <summary>A regular expression for a line of a log. Its group <c>key</c> limits failures to that key.</summary>
+    /// <summary>
+    /// A regular expression for a line of a node's log. If it captures a group named <c>key</c>, only failures on that
+    /// key match.
+    /// </summary>
     public string? Line { get; init; }
 
     /// <summary>The role that the node had when the event began.</summary>

@@ -23,7 +23,10 @@ internal sealed record LawfulErrorExplanation(
 
     internal override void CheckParameters() => Parameters.CheckPattern(Error, "error");
 
-    /// <summary>Records why the rule left errors unexplained. The first check has already applied it.</summary>
+    /// <summary>
+    /// Only records hints about why this rule failed to cover some errors. The rule itself took effect when the run was
+    /// first checked.
+    /// </summary>
     internal override void Apply(ExplanationContext context)
     {
         var account = RequestAccount.Of(context.Run, ClientRequest.Of);

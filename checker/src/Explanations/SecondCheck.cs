@@ -23,7 +23,6 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     /// <summary>Maps an invocation to the client request that it sends.</summary>
     public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
 
-    /// <summary>The history of each workload, by its name.</summary>
     public ImmutableArray<KeyValuePair<string, History>> Workloads { get; init; } = [];
 
     /// <summary>
@@ -186,8 +185,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     }
 
     /// <summary>
-    /// Reruns a checker on the corrected history. With independent keys, only edited or reported keys are rechecked,
-    /// unless that changes a sampled finding, which may represent other keys.
+    /// Reruns a checker on the corrected history. If keys are independent, only the edited or reported keys are
+    /// rechecked. All keys are rechecked if that changes a finding that may stand for unreported keys too.
     /// </summary>
     private CheckResult CheckAgain(RunEvidence evidence, int place, RunRecord corrected)
     {

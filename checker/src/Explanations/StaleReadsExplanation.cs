@@ -20,8 +20,8 @@ public sealed record StaleReadsExplanation : IssueExplanation
     public NodeRole Through { get; init; }
 
     /// <summary>
-    /// The trigger of stale reads. A read that starts during its effect and ends after the event may see the state from
-    /// the event's start.
+    /// The event after which reads may be stale. A read that starts within the trigger's time window and ends after the
+    /// event may return data as old as the event's start.
     /// </summary>
     public IssueTrigger? When { get; init; }
 
@@ -29,8 +29,8 @@ public sealed record StaleReadsExplanation : IssueExplanation
     public bool Throughout { get; init; }
 
     /// <summary>
-    /// How many seconds a node may need to resume on a busy machine. The trigger's effect then counts from the node's
-    /// first successful reply after the event, so a node that answers at once gains nothing.
+    /// The seconds that a node may need to resume on a busy machine. If set, the time allowed for stale reads counts
+    /// from the node's first successful reply after the event, so a prompt node gets no extra time.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ResumesWithin { get; init; }

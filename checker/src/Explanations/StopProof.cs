@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum StopProof
 {
-    /// <summary>No disk evidence is required.</summary>
     None,
 
     /// <summary>The sidecar's applied index is below that of the node's newest snapshot.</summary>

@@ -167,8 +167,8 @@ internal static partial class StopProofs
     }
 
     /// <summary>
-    /// Checks whether the node's WAL has a snapshot above its commit index; null if unknown. A later capture suffices
-    /// until the first segment is deleted.
+    /// Checks whether the node's WAL records a snapshot above its commit index; null if unknown. A disk captured after
+    /// a restart can rule this out only if it still has the first WAL segment.
     /// </summary>
     private static bool? HasSnapshotAboveCommit(StoppedNode node, RunRecord group)
     {

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>The kinds of event that can trigger a known issue.</summary>
 [JsonConverter(typeof(KebabCaseEnum<TriggerEvent>))]
 public enum TriggerEvent
 {

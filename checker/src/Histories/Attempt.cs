@@ -17,7 +17,9 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
         ? Math.Max(0, Completion.Value.Count - 1)
         : 0;
 
-    /// <summary>The command at which a sequence failed; null unless an earlier one was answered.</summary>
+    /// <summary>
+    /// The command at which a multi-request operation failed; null unless an earlier command was answered.
+    /// </summary>
     public string? FailedStep =>
         AnsweredSteps > 0 && Completion.Value[AnsweredSteps].Items is [var command, ..] ? command.Text : null;
 

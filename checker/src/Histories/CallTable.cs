@@ -68,7 +68,6 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
         return table;
     }
 
-    /// <summary>Adds the next event of the history.</summary>
     /// <exception cref="MalformedHistoryException">
     /// A process has two pending invocations, or a completion matches no invocation.
     /// </exception>

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// The ordering information that a check requires of a history. If real time is not required, invocations may be
-/// missing. If processes are not, they may be missing as long as events can be paired.
+/// The ordering information that a check requires of a history. Without <c>Time</c>, invocations may be missing.
+/// Without <c>Process</c>, process ids may be missing if events can still be paired.
 /// </summary>
 /// <param name="Time">Whether real-time order is required.</param>
 /// <param name="Process">Whether process ids are required.</param>

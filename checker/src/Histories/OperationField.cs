@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The fields of an operation in a recorded history.</summary>
 [Flags]
 internal enum OperationField
 {

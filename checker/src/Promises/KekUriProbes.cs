@@ -3,7 +3,10 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>Trial starts with a <c>--kekUri</c> that must be refused before any call (spec §15.2).</summary>
+/// <summary>
+/// Probes that start a node with an invalid <c>--kekUri</c> setting, which it must reject before calling the key
+/// service (spec §15.2).
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class KekUriProbes
 {

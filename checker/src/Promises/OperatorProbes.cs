@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>Admin calls that are sent at the same moment, or to a node without a sidecar path.</summary>
+/// <summary>Probes that send admin calls concurrently, or to a node without a sidecar path.</summary>
 internal static class OperatorProbes
 {
     /// <summary>The learners that the concurrent membership changes add and remove.</summary>

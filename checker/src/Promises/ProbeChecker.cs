@@ -18,7 +18,9 @@ public sealed class ProbeChecker : IChecker
 {
     public const string Title = "probes";
 
-    /// <summary>The finding kind for a wrong probe outcome. The guarantee's id completes the signature.</summary>
+    /// <summary>
+    /// The finding kind for a wrong probe outcome. The finding's signature also names the violated design guarantee.
+    /// </summary>
     public const string Broken = "promise-broken";
 
     /// <summary>The finding kind for a refusal with an unexpected reason.</summary>

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>
-/// Checks the calls that one fault sent at the same moment. Any of them may be refused, so the state to expect follows
-/// from the acknowledgements. A refused call must have changed nothing, and refusals alone test nothing.
+/// Checks the admin calls that one fault sent concurrently. The expected state is derived from the acknowledged calls;
+/// refused ones must change nothing. If all were refused, nothing was tested.
 /// </summary>
 internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
 {
@@ -91,8 +91,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
     };
 
     /// <summary>
-    /// Finds a key change that was logged during the race but never acknowledged. Older runs give the log range only in
-    /// their reads.
+    /// Finds a key change that was logged during the concurrent calls but never acknowledged. For older runs, the log
+    /// range to search comes from a recorded key state query.
     /// </summary>
     private KeyChangeAcknowledged? FindKeyChange(LoggedKeys log)
     {
@@ -115,8 +115,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
                     && reply with { Index = logged.Index } == logged));
 
     /// <summary>
-    /// Checks one node's member lists. They do not name their group, so each must match a round that no earlier list
-    /// matched.
+    /// Checks the member lists that one node reported. A list does not name its Raft group, so each must match a
+    /// different one of the expected memberships.
     /// </summary>
     private IEnumerable<(RunEvent, ProbeAnswered)> CheckLists(IEnumerable<RunEvent> ofNode)
     {

@@ -50,7 +50,7 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
     private long Resolution { get; init; } = 1;
 
     /// <summary>
-    /// Returns the per-cycle growth of the usage that is never released later. A sawtooth pattern has none.
+    /// Returns each cycle's growth in resource usage, ignoring growth that is released later, as in a sawtooth pattern.
     /// </summary>
     public static List<long> FindSteps(IReadOnlyList<long> values)
     {

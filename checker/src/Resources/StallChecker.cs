@@ -22,7 +22,8 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     public const string Title = "stalls";
 
     /// <summary>
-    /// The suffix of the gap counters in <see cref="CheckResult.Looked"/>, after a step name or <see cref="Quiet"/>.
+    /// The suffix appended to a rollout step's name, or to <see cref="Quiet"/>, to name its service gap counter in
+    /// <see cref="CheckResult.Looked"/>.
     /// </summary>
     public const string GapSuffix = "-gap-ms";
 
@@ -41,7 +42,8 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     private const long MinFreeze = 2_000 * Millisecond, FreezeTries = 3;
 
     /// <summary>
-    /// The number and latency limit of other requests that prove that the nodes had CPU time, if 90 % met the limit.
+    /// The nodes count as having had CPU time if there were at least <c>MinPromptRequests</c> other requests and 90 %
+    /// finished within <c>PromptLatency</c>.
     /// </summary>
     private const long MinPromptRequests = 5, PromptLatency = 250 * Millisecond;
 
@@ -52,7 +54,10 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 
     public string Name => Title;
 
-    /// <summary>Whether gaps are only measured, because the steps wait for the suite's own key service.</summary>
+    /// <summary>
+    /// Whether service gaps are measured but not reported as stalls, because rollout steps wait for the suite's own key
+    /// service.
+    /// </summary>
     public bool OnlyMeasures { get; init; }
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)

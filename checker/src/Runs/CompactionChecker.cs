@@ -19,7 +19,8 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
     public const string Title = "compaction";
 
     /// <summary>
-    /// The snapshot intervals plus entries by which a snapshot may be late, since writing one takes time.
+    /// How late a snapshot may be, since writing one takes time: <c>LateIntervals</c> snapshot intervals plus
+    /// <c>LateEntries</c> log entries.
     /// </summary>
     private const ulong LateIntervals = 4, LateEntries = 500;
 

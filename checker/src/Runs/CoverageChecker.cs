@@ -27,7 +27,7 @@ public sealed class CoverageChecker : IChecker
     public static string AvoidedCount(string fault) => $"{fault}-avoided";
 
     /// <summary>
-    /// Returns the counter name for the successful occurrences of a fault or step that was also missed at times.
+    /// Returns the name of the success counter for a fault or step that took effect only some of the time.
     /// </summary>
     public static string ReachedCount(string name) => $"{name}-reached";
 

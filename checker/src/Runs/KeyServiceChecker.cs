@@ -15,7 +15,8 @@ internal sealed class KeyServiceChecker : IChecker
     private const int CallsPerSecond = 1;
 
     /// <summary>
-    /// The minimum ratio of successful requests to allowed calls, so that one call per read is detected.
+    /// The minimum ratio of successful requests to allowed key service calls, so that a node that calls on every read
+    /// exceeds the allowance.
     /// </summary>
     private const int Margin = 3;
 

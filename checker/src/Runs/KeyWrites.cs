@@ -97,7 +97,7 @@ internal sealed class KeyWrites(string key)
         return newest;
     }
 
-    /// <summary>The last to begin of the writes that were acknowledged before a read began.</summary>
+    /// <summary>Returns the most recently invoked write that was acknowledged before the read began.</summary>
     private Call? LastAcknowledgedBefore(in Call read)
     {
         for (var i = _acknowledged.Count - 1; i >= 0; i--)

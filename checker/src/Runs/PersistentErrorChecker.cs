@@ -40,7 +40,9 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
 
-    /// <summary>Whether an error is about the node's own state, and has no checker of its own.</summary>
+    /// <summary>
+    /// Checks whether an error concerns the node's internal state and is not handled by a dedicated checker.
+    /// </summary>
     private static bool IsInternal(AccountEntry entry) =>
         entry.Meaning is null or ErrorMeaning.NotReady or ErrorMeaning.Unavailable
         && entry.Attempt.Completion.Failure != Failure.ForeignReply && !PanicText.IsIn(entry.Error);

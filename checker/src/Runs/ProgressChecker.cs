@@ -21,8 +21,8 @@ public sealed class ProgressChecker : IChecker
     private const double StalledSeconds = 14;
 
     /// <summary>
-    /// The idle time that indicates that a replica never heard from its leader, since only then does the suite wait so
-    /// long.
+    /// The idle time from which a replica is assumed never to have heard from its leader. The suite waits this long
+    /// only for such replicas.
     /// </summary>
     private const double UnreachedSeconds = 55;
 
@@ -51,7 +51,8 @@ public sealed class ProgressChecker : IChecker
     }
 
     /// <summary>
-    /// Returns an inconclusive finding if no majority was running while the replica was stalled; otherwise null.
+    /// Returns an inconclusive finding unless a majority was running during the first <c>StalledSeconds</c> (14 s) of
+    /// the replica's stall. The rest of the stall is not examined.
     /// </summary>
     private static Finding? CheckMajority(RunRecord run, RunEvent entry, ReplicaObserved replica)
     {

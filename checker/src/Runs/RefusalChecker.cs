@@ -144,8 +144,8 @@ public sealed class RefusalChecker : IChecker
     }
 
     /// <summary>
-    /// Finds a refusal without tampering, with the same error or at the node's next start, which makes the tampered
-    /// refusal inconclusive.
+    /// Finds evidence that a refused start was not caused by tampering: an untampered start refused with the same
+    /// error, or a refusal of the node's next untampered start.
     /// </summary>
     private static NodeStop? FindOtherReason(List<RunEvent> starts, ImmutableArray<NodeStop> stops, NodeStop tampered)
     {
@@ -161,7 +161,7 @@ public sealed class RefusalChecker : IChecker
             fault.Covers(happened.Time) && fault.Nodes.Intersect(happened.Nodes, StringComparer.Ordinal).Any())?.Name
         ?? happened.Name;
 
-    /// <summary>The name of the way in which the node was tampered with, where its fault has several.</summary>
+    /// <summary>Returns the variant of tampering applied before a start, if the fault has several.</summary>
     private static string? FindTamperingVariant(RunRecord run, RunEvent start) =>
         run.Timeline.Where(happened => happened.Time <= start.Time && happened.Nodes.SequenceEqual(start.Nodes))
             .Select(happened => happened.Data).OfType<NodeTampered>().LastOrDefault()?.Variant;

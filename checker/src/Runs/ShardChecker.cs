@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Checks that every Raft group accepts writes after healing, and while the groups have different leaders. The latter
-/// fails if writes succeed only once one node leads all groups.
+/// Checks that every Raft group accepts writes after healing, and that writes do not depend on one node leading all
+/// groups.
 /// </summary>
 public sealed class ShardChecker : IChecker
 {

@@ -22,7 +22,10 @@ internal static class SuiteStalls
         begin + limit,
         (end, stall) => stall.Begin < end ? end + Math.Max(0, stall.End - Math.Max(begin, stall.Begin)) : end);
 
-    /// <summary>Runs a check that leaves the stalls out. If it passes only for that reason, it is inconclusive.</summary>
+    /// <summary>
+    /// Runs a check, discounting the periods in which the suite itself stalled. If the check would otherwise have
+    /// failed, the result is inconclusive.
+    /// </summary>
     public static CheckResult Check(RunRecord run, Func<RunRecord, CheckResult> check)
     {
         var result = check(run);

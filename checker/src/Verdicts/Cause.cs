@@ -64,7 +64,6 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>The affected nodes, sorted by id.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>The affected keys.</summary>
     public ImmutableArray<string> Keys { get; init; } = [];
 
     /// <summary>

@@ -48,7 +48,8 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     internal ImmutableArray<DecidedShare> Shares { get; init; } = [];
 
     /// <summary>
-    /// Runs all checkers. One that throws yields <see cref="Verdict.Unknown"/> without affecting the others.
+    /// Runs all checkers. One that throws yields <see cref="Verdict.Unknown"/> without affecting the others, except
+    /// that cancellation propagates to the caller.
     /// </summary>
     public static RunVerdict Judge(RunRecord run, IEnumerable<IChecker> checkers, CancellationToken cancellationToken)
     {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Why something was not tested.</summary>
 public enum UntestedReason
 {
     /// <summary>The test was attempted, but its required effects were not observed.</summary>

@@ -7,7 +7,10 @@ using Mono.Cecil.Rocks;
 
 namespace Elastickv.Node.Rewriter;
 
-/// <summary>Inserts a call of the node's <c>PointGates.Hit</c> at each sequence point, and embeds the table.</summary>
+/// <summary>
+/// Inserts a call to <c>PointGates.Hit</c> at each sequence point of the node's assembly, and embeds a table of those
+/// points as a resource.
+/// </summary>
 internal sealed class AssemblyRewriter(MethodDefinition hit, string checkout)
 {
     private const string TableResource = "points.tsv";

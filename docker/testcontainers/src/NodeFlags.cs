@@ -2,13 +2,14 @@ using System.Net;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>Writes a node's command line, for this module and for both drivers of the suite.</summary>
+/// <summary>
+/// Builds a node's command line, for the Testcontainers module and the suite's process and Docker drivers.
+/// </summary>
 internal sealed record NodeFlags
 {
     public const string KekUriFlag = "kekUri";
     public const string NextKekFlag = "kekNextFile";
 
-    /// <summary>The node's own listen addresses.</summary>
     public required NodeAddresses Own { get; init; }
 
     /// <summary>The addresses of all members, including this one, as this node reaches them.</summary>

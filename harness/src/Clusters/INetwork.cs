@@ -23,8 +23,8 @@ public interface INetwork
     Task SlowAsync(string from, string to, TimeSpan delay, long bytesPerSecond, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Sets the delay of the peers' connections to one port of a node. Returns how many bytes the earlier setting
-    /// delayed. Only without <see cref="MachineAbilities.Packets"/>.
+    /// Delays peer connections to one port of a node, and returns how many bytes the previous setting delayed. Works
+    /// only on proxied networks, where <see cref="MachineAbilities.Packets"/> is false.
     /// </summary>
     long DelayPort(IPEndPoint port, TimeSpan delay) => 0;
 
@@ -66,7 +66,7 @@ public interface INetwork
     }
 
     /// <summary>
-    /// Replaces all faults on a link. Drivers keep a link that stays cut blocked throughout the change.
+    /// Replaces all faults on a link. If the link is cut both before and after, drivers let nothing through in between.
     /// </summary>
     async Task SetAsync(string from, string to, LinkCondition condition, CancellationToken cancellationToken)
     {

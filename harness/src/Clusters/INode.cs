@@ -77,8 +77,8 @@ public interface INode
     Task KillAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Kills the node and discards its unflushed writes. Returns whether the suite's control check confirms the loss.
-    /// Requires that <see cref="MachineAbilities.PowerObstacle"/> is null.
+    /// Kills the node and discards its unflushed writes. Returns whether marker files confirm the loss. Requires that
+    /// <see cref="MachineAbilities.PowerObstacle"/> is null.
     /// </summary>
     Task<bool> CutPowerAsync(CancellationToken cancellationToken);
 

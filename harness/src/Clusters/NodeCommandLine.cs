@@ -45,8 +45,8 @@ public sealed class NodeCommandLine
     public static ImmutableArray<string> HelpArguments { get; } = ["--help"];
 
     /// <summary>
-    /// Arguments that give exit code 0 if the binary can rebuild a sidecar offline. elastickv fails because
-    /// <c>--raftId</c> is missing.
+    /// The arguments that probe for offline sidecar rebuilding; exit code 0 means supported. elastickv rejects them
+    /// because <c>--raftId</c> is missing.
     /// </summary>
     public static ImmutableArray<string> ResyncProbeArguments { get; } = [ResyncCommand, "--help"];
 

@@ -7,7 +7,9 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <summary>A deviation from a node's normal start configuration, such as an operator error.</summary>
 public sealed record StartChange
 {
-    /// <summary>The real node accepts <see cref="Members"/> only together with this flag.</summary>
+    /// <summary>
+    /// The flag that makes a node join as a learner. elastickv requires it together with <see cref="Members"/>.
+    /// </summary>
     internal const string LearnerFlag = "raftJoinAsLearner";
 
     internal const string RotateFlag = "encryption-rotate-on-startup";

@@ -15,7 +15,9 @@ internal sealed class StartReadiness(
     bool isWiped,
     TimeProvider time)
 {
-    /// <summary>How long a member with join flags is given to open its client ports, or to exit.</summary>
+    /// <summary>
+    /// How long a node started with join flags may take to open its client ports or exit, once its gRPC port answers.
+    /// </summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
     private long? _adminSince;

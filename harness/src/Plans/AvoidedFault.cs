@@ -60,11 +60,14 @@ public sealed record AvoidedFault(string Fault)
     public double Seconds { get; init; }
 
     /// <summary>
-    /// Whether, from <see cref="From"/> on, the rule's wait conditions also apply between consecutive matching faults.
+    /// Whether, after step <see cref="From"/>, each matching fault must also wait for this rule's conditions, such as
+    /// <c>Entries</c>, following the previous one.
     /// </summary>
     public bool Spaced { get; init; }
 
-    /// <summary>Whether every running node must have applied <see cref="Until"/> before the window closes.</summary>
+    /// <summary>
+    /// Whether every running node must have applied the step <see cref="Until"/> before the fault is allowed again.
+    /// </summary>
     internal bool AwaitsCatchUp => Fault is Lagging or Snapshots;
 
     /// <summary>The position of <see cref="From"/> among the rollout's steps; -1 for the start of the run.</summary>

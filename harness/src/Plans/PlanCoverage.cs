@@ -12,7 +12,9 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <summary>Predicts which parts of a plan will go untested.</summary>
 public static class PlanCoverage
 {
-    /// <summary>The name under which avoided forwarding is listed as not tested.</summary>
+    /// <summary>
+    /// The name that reports use for write forwarding by followers when a known issue leaves it untested.
+    /// </summary>
     public const string Forwarding = "forwarding";
 
     /// <summary>

@@ -31,8 +31,8 @@ public static class Workaround
     public const string WaitForRegistration = "wait-for-registration";
 
     /// <summary>
-    /// Forwards only writes that carry a canary, and only between faults. Unlike the others it does not prevent its
-    /// bug: it keeps a repeated write recognizable.
+    /// Sends writes through followers only between faults, and only if they carry a canary value. Unlike other
+    /// workarounds, this does not prevent the bug, a write applied twice, but keeps it recognizable.
     /// </summary>
     public const string ForwardCanaries = "forward-canaries";
 

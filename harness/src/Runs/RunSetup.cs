@@ -32,7 +32,6 @@ public sealed record RunSetup
     /// <summary>A callback that synchronously stores one timeline event.</summary>
     public required Action<RunEvent> WriteTimeline { get; init; }
 
-    /// <summary>A callback invoked at the start of every stage.</summary>
     public Action<RunStage> StageBegan { get; init; } = _ => { };
 
     /// <summary>Whether the nodes are only paused for the final capture, and run on afterwards.</summary>

@@ -293,7 +293,7 @@ public sealed class Runner
     private bool IsRunningMember(INode node) => node.State == NodeState.Running && !_keeper.IsOutside(node);
 
     /// <summary>
-    /// Stops a node. If any node hangs, dumps goroutines first, since it may be waiting for this one.
+    /// Stops a node. If any node hangs, first dumps this node's goroutines, since the hung node may be waiting for it.
     /// </summary>
     private Task StopAsync(INode node, CancellationToken abandon) =>
         _hangs ? node.DumpAndKillAsync(abandon) : node.StopAsync(StopGrace, abandon);

@@ -29,8 +29,8 @@ internal static class SettingWitness
     }
 
     /// <summary>
-    /// Checks the node's log or metrics for a setting's effect. For a flags-only setting without a pattern, a running
-    /// node suffices.
+    /// Checks the node's log or metrics for evidence that a setting took effect. A setting with only flags and no
+    /// expected output counts if the node is running.
     /// </summary>
     private static async Task<bool> IsShownAsync(SettingRow row, INode node, CancellationToken cancellationToken) =>
         row switch

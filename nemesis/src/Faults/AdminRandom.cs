@@ -27,10 +27,13 @@ public sealed record AdminRandom : Fault
     public override string Summary =>
         "Sends the leader hundreds of admin calls with random fields. It must reject each one.";
 
-    /// <summary>Requires the key bootstrap, before which proposing a first key is not a misuse.</summary>
+    /// <summary>
+    /// The rollout step that must precede this fault: the key bootstrap, since before it a call that proposes a first
+    /// key is legitimate.
+    /// </summary>
     public override string? After => RolloutAction.Bootstrap;
 
-    /// <summary>The number of calls to send, from 1 to 100,000.</summary>
+    /// <summary>The number of calls, from 1 to 100,000.</summary>
     [JsonRequired]
     public int Calls
     {
@@ -38,7 +41,6 @@ public sealed record AdminRandom : Fault
         init => field = value is >= 1 and <= MaxCalls ? value : throw new PlanException($"calls must be from 1 to {MaxCalls}.");
     }
 
-    /// <summary>The random seed for the calls' fields.</summary>
     public ulong Seed { get; init; }
 
     public override bool IsSporadic => true;

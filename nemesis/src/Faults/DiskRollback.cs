@@ -8,9 +8,8 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Rolls a node's whole disk back to an earlier copy, like a restored VM snapshot. The node must refuse to run, or lose
-/// no write and reuse no nonce (K3). It is a follower at that time, since only an established leader can detect its
-/// lost entries.
+/// Rolls a follower's whole disk back, like a restored VM snapshot. The node must either refuse to run, or lose no
+/// write and reuse no nonce (K3). A follower is used because only an established leader can detect the lost entries.
 /// </summary>
 public sealed record DiskRollback : SpoiltDiskFault
 {

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Kills all nodes at once. They must restart after any last entry, with every acknowledged write in a majority of
-/// logs.
+/// Kills all nodes at once. They must restart whichever entry ends their log, and a majority must hold every
+/// acknowledged write.
 /// </summary>
 public sealed record KillAll : NodeFault
 {

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Kills the coordinator of two-phase transactions between their phases. It is paused, and killed only if its disk
-/// shows a lock; otherwise it runs on for a moment.
+/// Kills a two-phase commit coordinator between prepare and commit, by pausing and resuming it until its disk shows a
+/// transaction lock.
 /// </summary>
 internal sealed record KillInCommit : NodeFault
 {

@@ -59,7 +59,10 @@ internal sealed record LateTransfer : NodeFault
         return null;
     }
 
-    /// <summary>Returns the end of the successor's log if a transfer began and did not end; otherwise null.</summary>
+    /// <summary>
+    /// Pauses the successor and requests a leadership transfer to it. Returns its last log index if the transfer began
+    /// but did not finish; otherwise null.
+    /// </summary>
     private static async Task<ulong?> TransferAsync(
         FaultScene scene, INode leader, INode successor, CancellationToken stop)
     {

@@ -60,7 +60,10 @@ public sealed record Learner : MembershipFault
         }
     }
 
-    /// <summary>Replaces the node, and breaks that off once its new process reports a snapshot. Returns whether it did.</summary>
+    /// <summary>
+    /// Wipes and re-adds the node as a learner, stopping as soon as it reports a snapshot. Returns whether it reported
+    /// one.
+    /// </summary>
     private static async Task<bool> JoinUntilSnapshotAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
         var earlierExit = node.LastExit;

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Performs one node's part of a KEK rotation (spec §9): a restart with both KEKs or, after the rewrap, with only the
-/// new one. The latter first verifies that the old KEK is refused. It is not undone.
+/// Restarts a node for a permanent KEK rotation (spec §9): with both KEKs before the rewrap, or only the new KEK after
+/// it. In the second case, first checks that the old KEK is refused.
 /// </summary>
 public sealed record NewKek : NodeFault
 {
@@ -44,7 +44,7 @@ public sealed record NewKek : NodeFault
 
     public override string? After => RolloutAction.RotateRaft;
 
-    /// <summary>Whether the node gets the next KEK alone, and no longer the first.</summary>
+    /// <summary>Whether the node restarts with only the new KEK instead of both.</summary>
     public bool Alone { get; init; }
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -24,7 +24,10 @@ public sealed record PartitionRing : PartitionFault
         return Episode.Of(this with { Targets = [FaultTarget.Leader, .. followers] }, chance.Seconds(2.5, 3.5));
     }
 
-    /// <summary>The links to cut. A ring of three would have them all, so it is left open.</summary>
+    /// <summary>
+    /// Returns the links to cut to form a ring. Three nodes form a chain instead, since their ring would be fully
+    /// connected.
+    /// </summary>
     internal static IEnumerable<(string From, string To)> FindCuts(IReadOnlyList<string> ring) =>
         from one in ring.Index()
         from other in ring.Index()

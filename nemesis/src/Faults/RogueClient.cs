@@ -46,7 +46,7 @@ public sealed record RogueClient : NodeFault
         "Sends truncated commands, huge lengths and HTTP to the Redis port, then disconnects. The node must keep "
         + "running.";
 
-    /// <summary>Whether to leave out the subscriber, which crashes some builds of elastickv.</summary>
+    /// <summary>Whether to omit the SUBSCRIBE request, which crashes some builds of elastickv.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SkipsSubscribe { get; init; }
 

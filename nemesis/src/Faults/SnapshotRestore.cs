@@ -86,7 +86,10 @@ internal sealed record SnapshotRestore : Fault
         return run.Contains(false) ? "not every node is running yet" : null;
     }
 
-    /// <summary>Writes to a key of its own until a snapshot covers the clients' writes, and once more.</summary>
+    /// <summary>
+    /// Writes to a dedicated key until the leader's snapshot covers all client writes and one more write has succeeded.
+    /// Returns the leader and snapshot index, or null on failure.
+    /// </summary>
     private static async Task<(string Leader, ulong Index)?> ForceSnapshotAsync(
         FaultScene scene, CancellationToken cancellationToken)
     {

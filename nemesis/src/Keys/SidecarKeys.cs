@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>Reads a node's <c>keys.json</c>.</summary>
 internal static class SidecarKeys
 {
     /// <summary>Reads and parses a node's sidecar. Returns null if it is missing or invalid.</summary>

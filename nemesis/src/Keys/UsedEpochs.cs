@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
 /// <summary>
-/// Ensures that a node has a later epoch durably registered, which it needs in order to detect a sidecar with outdated
-/// epochs (spec §5.5).
+/// Ensures that a node has durably registered a nonce epoch after its first, so that it can detect a sidecar with
+/// outdated epochs (spec §5.5).
 /// </summary>
 internal static class UsedEpochs
 {
@@ -20,7 +20,10 @@ internal static class UsedEpochs
     /// <summary>The time allowed for a node to persist an entry after reporting it as applied.</summary>
     private static readonly TimeSpan PersistDelay = TimeSpan.FromSeconds(1);
 
-    /// <summary>Restarts the running node if it is still in its first epoch, and waits. Returns whether it must refuse the first epoch from now on.</summary>
+    /// <summary>
+    /// Restarts a node that is still in its first nonce epoch, and waits for the new epoch's registration. Returns
+    /// whether the node must now refuse a first-epoch sidecar.
+    /// </summary>
     public static async Task<bool> LeaveFirstEpochAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
         if (!await HasLeftFirstAsync(node, cancellationToken))

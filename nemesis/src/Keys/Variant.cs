@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Nemesis.Keys;
 /// <summary>Validates fault parameters that take one of a fixed set of names.</summary>
 internal static class Variant
 {
-    /// <summary>Returns <c>value</c> if it is one of the known names.</summary>
     /// <exception cref="PlanException">The name is unknown.</exception>
     public static string Check(string value, ImmutableArray<string> known) =>
         known.Contains(value)

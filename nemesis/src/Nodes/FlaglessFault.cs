@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>
-/// Base class for faults that run a node without encryption flags before the key bootstrap. They do nothing after it, a
-/// case that the dropped-flags fault covers.
+/// Base class for faults that run a node without encryption flags before the key bootstrap. After the bootstrap they do
+/// nothing; <c>dropped-flags</c> covers that case.
 /// </summary>
 public abstract record FlaglessFault : NodeFault
 {

@@ -11,7 +11,7 @@ internal sealed class CallRace(Prober prober, INode leader)
 {
     private readonly List<Func<Task<(INode Node, EventData Reply)>>> _calls = [];
 
-    /// <summary>Adds a call that may be refused because of the others.</summary>
+    /// <summary>Adds a call to the race. The node may refuse it because of the concurrent calls.</summary>
     public void Add(INode node, Probe probe, Func<Task<EventData>> send) => _calls.Add(async () =>
     {
         try
@@ -25,7 +25,7 @@ internal sealed class CallRace(Prober prober, INode leader)
         }
     });
 
-    /// <summary>Adds a change, which only the leader may carry out.</summary>
+    /// <summary>Adds a state-changing call to the race. Only the leader may accept it.</summary>
     public void AddChange(INode node, Probe probe, Func<Task<EventData>> send)
     {
         if (node == leader)
@@ -41,7 +41,7 @@ internal sealed class CallRace(Prober prober, INode leader)
             });
     }
 
-    /// <summary>Records the replies, and returns them.</summary>
+    /// <summary>Sends all calls concurrently, then records and returns the replies.</summary>
     /// <exception cref="TimeoutException">The leader changed.</exception>
     public async Task<List<EventData>> RunAsync()
     {

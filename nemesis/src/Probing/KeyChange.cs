@@ -17,7 +17,10 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 internal sealed record KeyChange(
     EncryptionEntryKind Kind, uint Key, ImmutableArray<string> Command, Func<EncryptionAdmin, Task<ulong>> SendAsync)
 {
-    /// <summary>The key ids that the rollout itself uses, so that its own step finds the change already made.</summary>
+    /// <summary>
+    /// The same data key ids that the plan's rollout uses, so that it treats a step already performed by a probe as
+    /// done.
+    /// </summary>
     private const uint FirstStorage = 1, FirstRaft = 2, NextStorage = 3, NextRaft = 4;
 
     /// <exception cref="TimeoutException">The rollout is at another step.</exception>

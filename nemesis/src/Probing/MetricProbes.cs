@@ -37,7 +37,10 @@ internal static class MetricProbes
         Compare(page, "sidecar_raft_index", "", sidecar.RaftAppliedIndex),
     ];
 
-    /// <summary>Compares the sum of the samples with a label. Without an expected value, it must be above 0.</summary>
+    /// <summary>
+    /// Checks that a metric's samples with <c>label</c> sum to <c>expected</c>, or to more than 0 if <c>expected</c> is
+    /// null.
+    /// </summary>
     private static ProbeAnswered Compare(string page, string series, string label, ulong? expected)
     {
         var name = Family + series;

@@ -66,7 +66,6 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
     public Prober ForGroup(int group) =>
         this with { Group = group, Scene = Scene with { Control = Scene.Control.ForGroup(group) } };
 
-    /// <summary>Runs an action with all workload clients paused.</summary>
     public async Task WithoutClientsAsync(Func<Task> work)
     {
         ImmutableArray<string> nodes = [.. Scene.Cluster.Nodes.Select(node => node.Id)];

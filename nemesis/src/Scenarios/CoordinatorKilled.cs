@@ -18,7 +18,10 @@ public sealed class CoordinatorKilled : Scenario
 {
     private const int Kills = 8;
 
-    /// <summary>The number of kills timed by inspecting the disk. They come first, while it is small.</summary>
+    /// <summary>
+    /// The number of kills that wait for a transaction lock on disk. They come first, while there is little data to
+    /// inspect.
+    /// </summary>
     private const int AimedKills = 4;
 
     public override string Name => "coordinator-killed";

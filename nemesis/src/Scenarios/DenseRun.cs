@@ -32,8 +32,8 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
     public override bool NeedsEncryption => false;
 
     /// <summary>
-    /// The number of seeds that the CI gate runs. Single-node runs get more because they have the highest throughput,
-    /// and the shared AWS run gets one extra.
+    /// The number of seeds that the CI gate runs: one, or four on a single node, which has the highest throughput, or
+    /// five if the AWS workloads share that node.
     /// </summary>
     public override int Variants => (nodes, workloads) switch
     {

@@ -25,8 +25,8 @@ internal sealed class LargeStore : Scenario
     public override ImmutableArray<string> Ids => [];
 
     /// <summary>
-    /// Configures large values on a single node, since the log, snapshot and capture each need the same disk space
-    /// again.
+    /// Configures large values. Uses a single node to save space, since the log, snapshot and disk capture each
+    /// duplicate the data.
     /// </summary>
     public override PlanSettings Settle(PlanSettings usual) => usual with
     {

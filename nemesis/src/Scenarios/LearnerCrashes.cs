@@ -16,7 +16,8 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 public sealed class LearnerCrashes : Scenario
 {
     /// <summary>
-    /// The number of kills. An internal entry, appended about once a second, can spoil a single attempt.
+    /// The number of kills. Several are needed because an internal entry, appended about once a second, may arrive
+    /// between the snapshot and the kill.
     /// </summary>
     private const int Attempts = 5;
 

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Probing;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Checks that the leader refuses invalid rollout calls, and cutovers while a member is absent. Each absent member
-/// answered the previous poll, which exposes cached capability checks.
+/// Checks that the leader refuses invalid rollout calls, and refuses cutovers while a member is absent. The member
+/// passes a capability check before leaving, to catch a leader that caches the result.
 /// </summary>
 internal sealed class RolloutGuards : ProbeScenario
 {

@@ -15,7 +15,9 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// </summary>
 internal sealed class Soak(TimeSpan length) : Scenario
 {
-    /// <summary>The rate is chosen for about this many operations, which bounds memory and the stored run.</summary>
+    /// <summary>
+    /// The approximate total number of operations, which sets the request rate and bounds memory and disk use.
+    /// </summary>
     private const int Operations = 54_000;
 
     private const int FaultSeconds = 3;

@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IItemTable : IAsyncDisposable
 {
-    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable { get; }
 
     /// <summary>Atomically appends one value to each key's list.</summary>

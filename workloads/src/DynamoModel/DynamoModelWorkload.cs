@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
-/// <summary>Generated DynamoDB requests, checked against the model <c>dynamodb</c>. A group is a partition.</summary>
+/// <summary>
+/// A workload of generated DynamoDB requests, checked per partition against the <c>dynamodb</c> model.
+/// </summary>
 internal sealed class DynamoModelWorkload(WorkloadTools tools)
     : ServiceWorkload(Kind.Name, ServiceHistory.DynamoModel, new Generations(tools.Keys, tools.Random.Fork()))
 {

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Workloads.Services;
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
 /// <summary>
-/// Secondary indexes, batches and scans, checked against the model <c>dynamodb</c>. A shared group is a partition. A
-/// scan sees a whole table, so only private tables are scanned.
+/// A workload of secondary index, batch and scan requests, checked against the <c>dynamodb</c> model. Clients share
+/// partitions but scan only their private tables, since a scan sees a whole table.
 /// </summary>
 internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkload(
     Kind.Name, ServiceHistory.DynamoModel, new Generations(tools.Keys, tools.Random.Fork()) { MaxUndecided = 3 })

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Workloads.Services;
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
 /// <summary>
-/// Runs a list-append transaction as an application does on DynamoDB. It reads all items at once, and then appends on
-/// the condition that each list, also one that it only read, still has the length that it saw.
+/// Runs a list-append transaction on DynamoDB with optimistic locking: reads all its lists atomically, then appends
+/// only if none has changed length.
 /// </summary>
 internal sealed class OptimisticClient(IServiceApi api) : IClient
 {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Digests of the outcomes that the base gave in earlier comparisons.</summary>
+/// <summary>A cache of digests of the base build's lifecycle test outcomes from earlier comparisons.</summary>
 internal interface IStoredOutcomes
 {
     bool Has(string life);

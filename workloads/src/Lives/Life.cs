@@ -4,8 +4,8 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>
-/// A sequence of admin calls, restarts and at most one fault, written as in <c>lone, bootstrap, restart</c>. Its
-/// properties follow from the steps alone, assuming that the node accepted each valid call.
+/// A node lifecycle test: a sequence of admin calls, restarts and at most one fault, such as <c>lone, bootstrap,
+/// restart</c>. Its properties assume that the node accepted each valid call.
 /// </summary>
 internal sealed class Life
 {
@@ -28,20 +28,20 @@ internal sealed class Life
 
     public static ImmutableArray<string> Worlds { get; } = [Lone, Pair, Groups];
 
-    /// <summary>The life without its last step; null for the first start.</summary>
+    /// <summary>This step sequence without its last step; null if it has only the initial start.</summary>
     public Life? Parent { get; }
 
     public LifeStep Step { get; }
 
-    /// <summary>The number of the step whose files the last step puts back; null for other steps.</summary>
+    /// <summary>The number of the earlier step whose files the last step restores; null if it restores none.</summary>
     public int? From { get; }
 
-    /// <summary>The shape of the cluster, which is also the name of step 0.</summary>
+    /// <summary>The cluster topology (<c>lone</c>, <c>pair</c> or <c>groups</c>), which also names step 0.</summary>
     public string World { get; }
 
     public int Depth { get; }
 
-    /// <summary>The prefix that ends with the fault; null if the node is undamaged.</summary>
+    /// <summary>This sequence's steps up to and including its fault; null if it has none.</summary>
     public Life? Fault { get; }
 
     /// <summary>The rollout's progress: B for the bootstrap, S and R for the storage and raft cutovers.</summary>
@@ -51,13 +51,13 @@ internal sealed class Life
 
     public string LastStep => From is null ? Step.Name : $"{Step.Name} @{From}";
 
-    /// <summary>The prefix that ends with the latest start of the node.</summary>
+    /// <summary>This sequence's steps up to and including the node's latest start.</summary>
     public Life LastStart => Step.IsStart ? this : Parent!.LastStart;
 
     /// <summary>Whether the follower of a pair was stopped and has not been started since.</summary>
     public bool IsFollowerDown => Has("stop-follower", after: LastStart.Depth);
 
-    /// <summary>Whether a client wrote after the last other step. In a pair, every step ends with a write.</summary>
+    /// <summary>Whether the sequence ends with a client write, as every step does in a two-node cluster.</summary>
     public bool IsWritten => IsPair || Step.Name == "write";
 
     /// <summary>Whether the last step is a rotation that does not wait for the follower to register.</summary>
@@ -93,7 +93,9 @@ internal sealed class Life
         return remedy is null ? Then(step, from) : throw new FormatException($"'{text}' does not fit here: {remedy}");
     }
 
-    /// <summary>Returns the life without one step before the last, or null if that step is its fault.</summary>
+    /// <summary>
+    /// Returns this sequence without the intermediate step at <c>depth</c>, or null if that step is the fault.
+    /// </summary>
     public Life? Remove(int depth)
     {
         var steps = ListPrefixes();
@@ -101,7 +103,7 @@ internal sealed class Life
             steps[depth - 1], (life, next) => life.Then(next.Step, next.From >= depth ? next.From - 1 : next.From));
     }
 
-    /// <summary>Returns the prefixes that are longer than a depth, the shortest first.</summary>
+    /// <summary>Returns this sequence truncated at each step later than step <c>after</c>, shortest first.</summary>
     public List<Life> ListPrefixes(int after = -1)
     {
         var prefixes = new List<Life>();
@@ -110,11 +112,14 @@ internal sealed class Life
         return prefixes;
     }
 
-    /// <summary>Checks whether a step after a depth has this name or first word.</summary>
+    /// <summary>Checks whether any step later than step <c>after</c> has this name or first word.</summary>
     public bool Has(string step, int after = -1) =>
         Depth > after && (Step.Name == step || Step.Verb == step || Parent?.Has(step, after) == true);
 
-    /// <summary>Formats the life for the triggers of known issues: old files list the steps that they lack.</summary>
+    /// <summary>
+    /// Formats the steps for matching against known issues' trigger patterns. A step that restores old files also lists
+    /// the steps taken since they were saved.
+    /// </summary>
     public string FormatForTriggers() => string.Join(", ", ListPrefixes().Select(life => life.From is { } from
         ? $"{life.Step.Name} <{string.Join(' ', life.Parent!.ListPrefixes(from).Select(one => one.Step.Name))}>"
         : life.Step.Name));

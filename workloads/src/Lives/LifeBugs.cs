@@ -6,15 +6,21 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Attributes the violations of lives to listed bugs, and recognizes the outcomes of their fixes.</summary>
+/// <summary>
+/// Matches lifecycle test violations to known bugs, and recognizes outcomes that changed because a bug was fixed.
+/// </summary>
 /// <param name="Open">The bugs that the candidate is expected to have.</param>
 /// <param name="Closed">The bugs that are marked as fixed.</param>
 internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<KnownIssue> Closed)
 {
-    /// <summary>The bugs that the base was seen to have and the candidate not. Their own outcomes may change.</summary>
+    /// <summary>
+    /// The bugs seen in the base build but not the candidate. Tests that trigger them may have different outcomes.
+    /// </summary>
     public ImmutableArray<KnownIssue> Gone { get; init; } = [];
 
-    /// <summary>Returns the first bug whose trigger matches the life and which causes the violation.</summary>
+    /// <summary>
+    /// Returns the first known issue that this step sequence triggers and that explains the violation.
+    /// </summary>
     public static KnownIssue? Find(IEnumerable<KnownIssue> issues, Life life, string violation)
     {
         var text = life.FormatForTriggers();
@@ -51,8 +57,8 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
         select (issue, Life.Parse(text));
 
     /// <summary>
-    /// Checks whether a fix may change the outcome of a life. The life must trigger the bug, and if the base refuses
-    /// the node, that must be the bug's own refusal.
+    /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug, and any exit of the
+    /// base build must match that bug.
     /// </summary>
     public bool IsOutcomeOfFix(LifeTrial trial) => Gone.SelectMany(issue => issue.Lives).Any(rule =>
         rule.IsTriggeredBy(trial.Life.FormatForTriggers())

@@ -9,10 +9,12 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Takes the steps that a running cluster carries out.</summary>
+/// <summary>Executes the lifecycle test steps that act on a running cluster, such as admin calls.</summary>
 internal sealed class LifeCalls(LifeContext step)
 {
-    /// <summary>The entries between two automatic snapshots: more than any life logs by itself.</summary>
+    /// <summary>
+    /// The number of log entries between automatic snapshots, more than a lifecycle test normally writes.
+    /// </summary>
     public const int SnapshotCount = 150;
 
     private const int OverlapMilliseconds = 250, MaxSnapshotPause = 2000;
@@ -104,8 +106,8 @@ internal sealed class LifeCalls(LifeContext step)
     }
 
     /// <summary>
-    /// Sends a second call while the first waits for the paused follower. A cutover asks every member, so it waits for
-    /// a learner too. Other calls wait only for a voter.
+    /// Sends a second admin call while a paused follower blocks the first. The follower is promoted to voter
+    /// beforehand, except for cutovers, which also wait for learners.
     /// </summary>
     private async Task OverlapAsync(string first, string second, bool cancels)
     {
@@ -131,8 +133,8 @@ internal sealed class LifeCalls(LifeContext step)
     }
 
     /// <summary>
-    /// Compacts the log. elastickv does that at every membership change, even at one that changes nothing. Any other
-    /// build gets writes until a snapshot is due.
+    /// Forces log compaction with a no-op membership change, which suffices on elastickv. On other builds, writes until
+    /// a snapshot is due.
     /// </summary>
     private async Task SnapshotAsync()
     {

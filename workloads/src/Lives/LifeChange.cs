@@ -5,20 +5,25 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>One fact that only the candidate's outcome has, or only the base's.</summary>
+/// <summary>An observation from a lifecycle test that appears on only one of the two compared builds.</summary>
 /// <param name="Field">One of <see cref="LifeOutcome.Fields"/>.</param>
 /// <param name="IsAdded">Whether it is the candidate that has the fact.</param>
 internal sealed partial record LifeChange(LifeTrial Trial, string Field, string Fact, bool IsAdded)
 {
     public const string Protocol = "lives";
 
-    /// <summary>The fixed bug whose violation it is. That fails even if the base shows it too.</summary>
+    /// <summary>
+    /// The id of the fixed bug that this violation reintroduces. A regression fails the comparison even if the base
+    /// build has it.
+    /// </summary>
     public string? Returns { get; init; }
 
-    /// <summary>Whether a single occurrence proves it, because neither load nor a known race can explain it.</summary>
+    /// <summary>
+    /// Whether one occurrence confirms this difference, because neither load nor a known race can explain it.
+    /// </summary>
     public bool CountsOnce { get; init; }
 
-    /// <summary>The same text for all changes that are reported as one cause.</summary>
+    /// <summary>The key that groups differences into one reported cause.</summary>
     public string Kind => Returns ?? $"{Field} {IsAdded} {Digits.Replace(Fact, "N")}";
 
     public bool IsViolation => Field == LifeOutcome.Violations;
@@ -26,11 +31,14 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
     [GeneratedRegex("[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Digits { get; }
 
-    /// <summary>Matches the numbers of keys and values, which depend on the life that was found first.</summary>
+    /// <summary>Matches key ids and value numbers, which vary with the test that first found a difference.</summary>
     [GeneratedRegex(@"(?<=key |\b[rs]\.)[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Ids { get; }
 
-    /// <summary>Lists the differences other than violations. If only one side runs, that is the only one.</summary>
+    /// <summary>
+    /// Lists the differences between the builds' outcomes, excluding violations. If only one build stopped or stalled,
+    /// lists only that.
+    /// </summary>
     public static IEnumerable<LifeChange> ListDifferences(LifeTrial trial)
     {
         if (trial is not { Base: { } old, Candidate: var now })
@@ -46,7 +54,7 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             .Select(fact => new LifeChange(trial, name, fact, isAdded));
     }
 
-    /// <summary>Checks that the base does not give the change in a replay, and that the candidate repeats it.</summary>
+    /// <summary>Checks whether a replay confirms this difference between the candidate and base builds.</summary>
     public bool Survives(LifeTrial replay) =>
         (Returns is not null || replay.Base?[Field].Contains(Fact) != IsAdded)
         && (CountsOnce || replay.Candidate[Field].Contains(Fact) == IsAdded);
@@ -96,7 +104,9 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
         .Where(fact => IsViolation || other?[Field].Contains(fact) != true)
             .DefaultIfEmpty(IsViolation ? "none" : "(absent)"));
 
-    /// <summary>Returns a request file whose last row expects the base's outcome, or no such violation.</summary>
+    /// <summary>
+    /// Returns a <c>repro</c> file whose last step expects the base build's outcome, or the absence of this violation.
+    /// </summary>
     private string FormatFile()
     {
         var expected = new JsonObject

@@ -12,7 +12,9 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>Writes two new values in a step, and reads back all acknowledged ones.</summary>
 internal sealed class LifeClient(LifeContext step)
 {
-    /// <summary>The key prefixes of RawKV and Redis values. With two groups, they fall into different ones.</summary>
+    /// <summary>
+    /// The key prefixes of RawKV and Redis values, which map to different Raft groups in a two-group cluster.
+    /// </summary>
     private const string Raw = "r.", Text = "s.";
 
     private const int ValueLength = 40, Tries = 4, RetryMilliseconds = 150;
@@ -37,7 +39,7 @@ internal sealed class LifeClient(LifeContext step)
             });
     }
 
-    /// <summary>Reads each acknowledged value from the subject, by key and by scan.</summary>
+    /// <summary>Reads each acknowledged value from the node under test, by key and by scan.</summary>
     public async Task ReadAsync()
     {
         var (port, byKind) = (step.Subject.Ports[0], step.State.Audit.Written.ToLookup(IsRaw));
@@ -105,7 +107,10 @@ internal sealed class LifeClient(LifeContext step)
             step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
     }
 
-    /// <summary>Records a failed read. Refusing to read is right for a node whose key was taken away.</summary>
+    /// <summary>
+    /// Returns whether a read succeeded, and records any failure. An error is no violation if the test removed the
+    /// decryption key.
+    /// </summary>
     private bool IsAnswered(string name, string answer)
     {
         if (answer == LifeContext.NoAnswer)

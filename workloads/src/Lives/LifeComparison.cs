@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Runs the short lives of a build within a budget, and compares them with its base's if it has one.</summary>
+/// <summary>
+/// Runs short node lifecycle tests within a time budget, comparing their outcomes with the base build's, if any.
+/// </summary>
 /// <remarks>
 /// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of the listed bugs come
 /// first, because they show which bugs the candidate fixes. Then <see cref="LifeExplorer"/> hands out lives, each
@@ -24,7 +26,10 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     public int LastTier { get; init; } = LifeExplorer.Tiers - 1;
 
-    /// <summary>Whether tier 0 runs over the budget if necessary, and the result is unknown without it.</summary>
+    /// <summary>
+    /// Whether the highest-priority tests (tier 0) may overrun the time budget, and must finish for a conclusive
+    /// result.
+    /// </summary>
     public bool NeedsFirstTier { get; init; }
 
     public ApprovedChanges? Approved { get; init; }
@@ -34,7 +39,6 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <inheritdoc cref="LifeFindings.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
 
-    /// <summary>The number of steps that have been checked so far.</summary>
     public int Steps => _steps;
 
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
@@ -105,7 +109,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         return trials;
     }
 
-    /// <summary>Gives each idle lane a job until none is left. A job that ends may make new ones available.</summary>
+    /// <summary>Assigns jobs to idle workers until none is left. A finished job may create new ones.</summary>
     private async Task DispatchAsync(Func<LifeLane, Func<Task>?> findJob, CancellationToken stop)
     {
         var running = new Dictionary<LifeLane, Task>();
@@ -148,7 +152,9 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         return passed;
     }
 
-    /// <summary>Offers the continuations of nodes that exited, or that work and carried out the step.</summary>
+    /// <summary>
+    /// Queues tests for extension by another step, if their node either exited or completed the last step normally.
+    /// </summary>
     private void Offer(List<LifeTrial> trials, LifeExplorer explorer, LifeLane lane)
     {
         lock (_taken)

@@ -6,7 +6,9 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>The nodes, the state and the outcome of the step that is being taken, with its bounded waits.</summary>
+/// <summary>
+/// Holds the nodes, state and outcome of the current lifecycle test step, and provides waits with timeouts.
+/// </summary>
 internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nodes, TimeProvider time)
 {
     public const string NoAnswer = "no answer";
@@ -19,7 +21,7 @@ internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nod
 
     public required CancellationToken Stop { get; init; }
 
-    /// <summary>The limit of each call and wait. It is short once one of them has expired.</summary>
+    /// <summary>The timeout of each call and wait, shortened after the step's first timeout.</summary>
     public required TimeSpan Timeout { get => Outcome[LifeOutcome.Stuck].Count > 0 ? ShortTimeout : field; init; }
 
     public LifeOutcome Outcome { get; } = new();
@@ -90,7 +92,9 @@ internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nod
         await WaitAsync(FindLagAsync);
     }
 
-    /// <summary>Lets halted nodes exit. The others are killed first, since their streams prevent that (U-50).</summary>
+    /// <summary>
+    /// Waits for halted nodes to exit. Kills the healthy nodes first, since their open streams block the exit (U-50).
+    /// </summary>
     public async Task EndFailedAsync()
     {
         if (!nodes.Any(node => node.HasFailed))

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Chooses the next lives to run: lower tiers first, and within a tier the shortest first.</summary>
+/// <summary>Chooses the next lifecycle tests to run: by priority tier, then shortest first.</summary>
 /// <remarks>
 /// A step is taken only if it covers a new combination. In the step's first tier, that is a combination with the
 /// cluster, the phase and the fault. A later tier adds one feature of the state at a time, and the last tier all of
@@ -15,7 +15,7 @@ internal sealed class LifeExplorer(ulong seed)
 
     private const int MaxBatch = 12;
 
-    /// <summary>The steps by which a life counts as longer for a lane that has no copy of its folders.</summary>
+    /// <summary>The scheduling penalty, in steps, for a test whose saved node files belong to another worker.</summary>
     private const int ForeignPenalty = 3;
 
     private readonly Dictionary<object, OpenLives> _open = [];
@@ -24,7 +24,7 @@ internal sealed class LifeExplorer(ulong seed)
     /// <summary>The names of the steps that the builds do not implement.</summary>
     public SortedSet<string> Unsupported { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Offers the continuations of a life that was run.</summary>
+    /// <summary>Queues a completed test for extension by further steps.</summary>
     /// <param name="exit">The signature of the node's exit or refusal; null if it runs.</param>
     public void Add(Life life, string? exit, object lane)
     {
@@ -32,7 +32,10 @@ internal sealed class LifeExplorer(ulong seed)
         _open[lane].Enqueue((life, exit), (0, life.Depth, Hash($"{seed} {life}")));
     }
 
-    /// <summary>Returns some new lives with one parent; none if the tiers up to the last are exhausted.</summary>
+    /// <summary>
+    /// Returns a batch of new tests that each add one step to the same sequence; empty if tiers up to <c>lastTier</c>
+    /// are exhausted.
+    /// </summary>
     public List<Life> Take(int lastTier, object lane)
     {
         while (ChooseQueue(lane) is { } open && open.TryPeek(out var state, out var rank) && rank.Tier <= lastTier)

@@ -42,7 +42,10 @@ internal static class LifeFiles
         }
     }
 
-    /// <summary>Replaces the parts that a step names by those of another image, or deletes them for null.</summary>
+    /// <summary>
+    /// Replaces the sidecar, store or log files that <c>step</c> names with those from <c>source</c>, or deletes them
+    /// if <c>source</c> is null.
+    /// </summary>
     public static DiskImage Replace(DiskImage image, LifeStep step, DiskImage? source)
     {
         return image with { Files = image.Files.RemoveAll(IsNamed).AddRange(source?.Files.Where(IsNamed) ?? []) };
@@ -64,7 +67,10 @@ internal static class LifeFiles
         return Encoding.UTF8.GetBytes(json.ToJsonString());
     });
 
-    /// <summary>Raises the sidecar's index to that of the newest snapshot, which works around U-04.</summary>
+    /// <summary>
+    /// Raises the sidecar's applied index to the newest snapshot's, since elastickv cannot start once its log is
+    /// compacted past that index (U-04).
+    /// </summary>
     public static DiskImage RaiseIndex(DiskImage image) =>
         DecodedDisk.FindSnapshot(image) is { } snapshot && SnapshotFile.IndexOf(snapshot) is { } index
             && index > DecodedDisk.ReadSidecar(image)?.RaftAppliedIndex
@@ -81,7 +87,9 @@ internal static class LifeFiles
         return image with { Files = others.Add(changed with { Mode = mode }) };
     }
 
-    /// <summary>Leaves out the node's output, deleted files and the log's spare segment.</summary>
+    /// <summary>
+    /// Checks whether to copy a file. Node output, deleted files and the spare WAL segment are skipped.
+    /// </summary>
     private static bool IsKept(DiskFile file) => file.Path.Split('/')[0] is "data" or "encryption"
         && file.Path.EndsWith(file.Name, StringComparison.Ordinal)
         && !(Places.Of(file.Path) == Place.RaftLog && file.Name.EndsWith(".tmp", StringComparison.Ordinal));

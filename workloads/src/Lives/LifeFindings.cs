@@ -11,7 +11,10 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <param name="fails">Returns whether a difference fails the comparison, given the approved changes.</param>
 internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fails, Action<string> progress)
 {
-    /// <summary>The number of replays. An outcome that is a coin toss survives them once in 4,000 times.</summary>
+    /// <summary>
+    /// The number of replays that confirm a difference. A random 50:50 outcome is wrongly confirmed about once in 4,000
+    /// times.
+    /// </summary>
     private const int Replays = 6;
 
     private const int MaxFailures = 5;
@@ -31,14 +34,14 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
 
     public int Failures => _found.Values.Count(fails);
 
-    /// <summary>Whether so many causes fail that looking for more is not worth the time.</summary>
+    /// <summary>Whether enough distinct failures were found to end the search.</summary>
     public bool IsFull => Failures >= MaxFailures;
 
     /// <summary>Describes the facts that differed once, but also vary within one build.</summary>
     public IEnumerable<string> ListVarying() =>
         _varying.Select(one => $"{one.Key} after {one.Value}: it did not repeat, or the base varies too");
 
-    /// <summary>Describes the violations that do not fail: listed ones, and those that the base has too.</summary>
+    /// <summary>Describes the tolerated violations: known issues, and those that the base build shares.</summary>
     public IEnumerable<string> ListNotes() => _unlisted.DistinctBy(one => one.Key.Split('\n')[0])
         .Select(one =>
             $"not listed, but also in the base: {LifeViolations.Describe(one.Key.Split('\n')[0])} ({one.Value})")
@@ -46,7 +49,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
             ? [] : [$"known bugs seen: {string.Join(", ", _known.Keys.Order(StringComparer.Ordinal))}"]);
 
     /// <summary>
-    /// Records a fix if a bug's shortest life always shows it on the base, and never on the candidate.
+    /// Records a bug as fixed if its shortest test always reproduces it on the base build and never on the candidate.
     /// </summary>
     public async Task DetectFixAsync(KnownIssue issue, LifeTrial trial, LifeLane lane, CancellationToken stop)
     {
@@ -65,7 +68,8 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     }
 
     /// <summary>
-    /// Checks consecutive steps of a life. Returns those that may be continued, with their latest outcomes.
+    /// Checks the results of a test's consecutive steps. Returns the latest results of those that further steps may
+    /// follow.
     /// </summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
@@ -115,7 +119,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
         }
     }
 
-    /// <summary>Leaves out each step without which the life still shows the same change.</summary>
+    /// <summary>Shrinks a test by removing each step that is not needed to reproduce the difference.</summary>
     private async Task<LifeChange> ShrinkAsync(LifeChange change, LifeLane lane, CancellationToken stop)
     {
         for (var depth = change.Trial.Life.Depth - 1; depth > 0; depth--)
@@ -132,7 +136,10 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
         return change;
     }
 
-    /// <summary>Replays the changes of one trial. Returns its latest outcomes, or null if a change fails.</summary>
+    /// <summary>
+    /// Replays a test to confirm its differences. Returns the latest outcomes, or null if a difference fails the
+    /// comparison.
+    /// </summary>
     private async Task<LifeTrial?> ConfirmAsync(List<LifeChange> changes, LifeLane lane, CancellationToken stop)
     {
         using var turn = await _confirming.TakeAsync(stop);

@@ -10,7 +10,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>A node of a life, with its clients and what is known of its current process.</summary>
+/// <summary>A node in a lifecycle test, with its clients and process state.</summary>
 internal sealed class LifeNode(INode node, TimeProvider time)
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), HeadStart = TimeSpan.FromSeconds(3);
@@ -34,18 +34,20 @@ internal sealed class LifeNode(INode node, TimeProvider time)
 
     public EncryptionAdmin Encryption => new(Ports[0]);
 
-    /// <summary>Whether its folder belongs to the current life and has not been copied since it stopped.</summary>
+    /// <summary>
+    /// Whether the node's folder belongs to the current test and has not been copied since the node stopped.
+    /// </summary>
     public bool IsInUse { get; set; }
 
     public bool IsRunning => node.State != NodeState.Stopped;
 
-    /// <summary>Whether its Raft engine has stopped. The process can outlive that (U-50).</summary>
+    /// <summary>Whether the node's Raft engine has stopped, even if its process still runs (U-50).</summary>
     public bool IsHalted { get; private set; }
 
     /// <summary>Whether its Redis port has answered since the start.</summary>
     public bool Serves { get; private set; }
 
-    /// <summary>How its process ended by itself in the current life; null if it did not.</summary>
+    /// <summary>The node's unrequested exit during the current test, or null.</summary>
     public NodeExit? Exit { get => field ??= IsInUse && !IsRunning ? FindOwnExit() : null; private set; }
 
     public bool HasFailed => IsHalted || Exit is not null;
@@ -69,7 +71,7 @@ internal sealed class LifeNode(INode node, TimeProvider time)
         }
     }
 
-    /// <summary>Kills the process and forgets it.</summary>
+    /// <summary>Kills the node's process and clears its tracked state.</summary>
     public async Task ResetAsync(CancellationToken stop)
     {
         await node.KillAsync(stop);

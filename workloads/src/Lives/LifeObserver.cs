@@ -7,7 +7,7 @@ using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Fills in the outcome of a step from the subject's answers and from its disk.</summary>
+/// <summary>Builds a test step's outcome from the tested node's replies and disk.</summary>
 internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
 {
     private readonly LifeOutcome _outcome = step.Outcome;
@@ -52,15 +52,17 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
             ? $"{entry.Kind} of key {entry.KeyId}"
             : null;
 
-    /// <summary>Names a log index by the key change there, because timers add entries in between.</summary>
+    /// <summary>
+    /// Describes a log index by the key operation logged there, since timer-driven entries make raw indexes vary.
+    /// </summary>
     private string NamePosition(ulong index) => index == 0 ? "none"
         : (disk.Entries.TryGetValue(index, out var entry) ? NameKeyChange(entry.Plain) : null) ?? "another entry";
 
     private Canary? FindValue(byte[] plain) => _audit.Written.FirstOrDefault(one => plain.IndexOf(one.Value.Span) >= 0);
 
     /// <summary>
-    /// Checks whether the registry's rows under a key are settled. Steps wait only for registrations under the keys in
-    /// use, so one under another key races with a fault, a rotation on startup or a follower's backlog.
+    /// Checks whether a data key's writer registrations are stable enough to compare. Steps wait only for keys in use;
+    /// other keys' registrations may race with a fault, a startup rotation or a lagging follower.
     /// </summary>
     private bool IsSettled(uint key) =>
         (step.Life.Fault is null && !step.Life.Has("restart rotating") && !step.Life.Has("stop-follower"))

@@ -1,11 +1,15 @@
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Decides which steps may follow a life, and when two states count as the same for a step.</summary>
+/// <summary>
+/// Decides which steps may extend a lifecycle test, and which node states are equivalent for coverage.
+/// </summary>
 internal static class LifeOffers
 {
     private const int MaxDepth = 18, MaxAfterFault = 3, MaxRetries = 2;
 
-    /// <summary>Returns the step that follows at no cost while the processes still run, or null for none.</summary>
+    /// <summary>
+    /// Extends a test with a cheap follow-up step that reuses the running nodes. Returns null if there is none.
+    /// </summary>
     public static Life? FindFollowUp(Life life) => life switch
     {
         { LeavesRegistrationOpen: true } => life.Then("wait"),
@@ -14,7 +18,10 @@ internal static class LifeOffers
         _ => life.Then("lead"),
     };
 
-    /// <summary>Lists the longer lives, each with its first tier and the facts that always set it apart.</summary>
+    /// <summary>
+    /// Lists a test's one-step extensions, each with its earliest priority tier and a key that distinguishes it from
+    /// similar tests.
+    /// </summary>
     /// <param name="exit">The signature of the node's exit or refusal; null if it runs.</param>
     public static IEnumerable<(Life Next, int Tier, string Detail)> List(Life life, string? exit) => life switch
     {
@@ -26,7 +33,10 @@ internal static class LifeOffers
         _ => ListUsual(life).Select(one => one with { Tier = one.Tier == 0 && IsCore(one.Next) ? 0 : one.Tier + 1 }),
     };
 
-    /// <summary>Returns the features of a state besides its phase. Later tiers tell states apart by them.</summary>
+    /// <summary>
+    /// Lists a test's state features other than the rollout phase, such as rotations and snapshots. Lower-priority
+    /// tiers repeat steps for each feature.
+    /// </summary>
     public static string[] ListFeatures(Life life)
     {
         var steps = life.ListPrefixes();
@@ -44,8 +54,8 @@ internal static class LifeOffers
     }
 
     /// <summary>
-    /// Checks whether a step of the first rank belongs to tier 0: a rollout with writes in each phase, at most two more
-    /// steps, and the rest of a procedure that those have begun.
+    /// Checks whether a test has top priority (tier 0): a rollout with writes in each phase, then at most two steps
+    /// plus any that finish a procedure, such as a KEK rotation.
     /// </summary>
     private static bool IsCore(Life next)
     {
@@ -67,7 +77,7 @@ internal static class LifeOffers
             yield return life.Step.Verb == "restart" ? "restart" : "undo";
     }
 
-    /// <summary>Lists a few more steps for a node that accepted a fault.</summary>
+    /// <summary>Lists the steps to try on a node that kept running after a fault.</summary>
     private static IEnumerable<(Life, int, string)> ListAfterFault(Life life, Life fault) =>
         from step in LifeSteps.All
         where life.IsWritten && (step.ChangesKeys || step.Name is "restart" or "snapshot")
@@ -126,7 +136,9 @@ internal static class LifeOffers
         _ => "",
     };
 
-    /// <summary>Lists the kinds of key changes, starts and snapshots after a depth, in alphabetical order.</summary>
+    /// <summary>
+    /// Lists the kinds of key changes, starts and snapshots later than step <c>after</c>, alphabetically.
+    /// </summary>
     private static List<string> ListChanges(Life life, int after) =>
     [
         .. life.ListPrefixes(after)

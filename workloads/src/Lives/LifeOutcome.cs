@@ -23,12 +23,11 @@ internal sealed class LifeOutcome
 
     public bool HasExit => this[Status].Concat(this[Peer]).Any(IsExit);
 
-    /// <summary>Whether the step's admin call was refused.</summary>
     public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
 
     public bool IsUnsupported => this[Answer].Contains(Unimplemented);
 
-    /// <summary>Whether a written value was decrypted from the disk: the audit's positive control.</summary>
+    /// <summary>Whether a written value was decrypted from the disk, which proves that the disk check works.</summary>
     public bool HasDecryptedValue { get; set; }
 
     public IReadOnlySet<string> this[string name] =>
@@ -41,7 +40,7 @@ internal sealed class LifeOutcome
         return this;
     }
 
-    /// <summary>Adds the violations that follow from the status, and drops the facts that depend on a race.</summary>
+    /// <summary>Adds violations for nodes that exited or stalled, and removes timing-dependent observations.</summary>
     public LifeOutcome Complete(Life life)
     {
         Add(Violations, this[Peer].Where(IsExit).Select(text => $"{LifeViolations.PeerStops}: {text[Exits.Length..]}"));
@@ -64,7 +63,10 @@ internal sealed class LifeOutcome
         return this;
     }
 
-    /// <summary>Returns the reply of a <c>STEP</c> row. Each violation is a field, so a row can name one.</summary>
+    /// <summary>
+    /// Formats the outcome as the reply to a <c>STEP</c> line in a <c>repro</c> file, with one matchable field per
+    /// violation.
+    /// </summary>
     public JsonObject ToJson()
     {
         var violations = new JsonObject();

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Runs lives on real clusters, branching from copies of the nodes' folders.</summary>
+/// <summary>Runs lifecycle tests on real clusters, resuming from saved node files to skip shared steps.</summary>
 /// <remarks>
 /// The folders are copied after every step. A life continues from the copy before its last start, and repeats only the
 /// steps from there. A copy holds its cluster's addresses and wrapped keys, so runners cannot share copies.
@@ -17,13 +17,15 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
     private const long MaxStoredBytes = 6 << 20;
     private const int MaxStoredStates = 400;
 
-    /// <summary>A damaged node may never settle, so it gets less time.</summary>
+    /// <summary>
+    /// The timeouts for a healthy node and a damaged one. The latter is shorter, since the node may never recover.
+    /// </summary>
     private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(10), DamagedTimeout = TimeSpan.FromSeconds(3);
 
     private readonly Dictionary<string, LifeContext> _origins = new(StringComparer.Ordinal);
     private readonly List<ICluster> _clusters = [];
 
-    /// <summary>The states by their life, the least recently used first.</summary>
+    /// <summary>A cache of cluster states, keyed by step sequence, least recently used first.</summary>
     private readonly OrderedDictionary<string, (LifeState State, long Bytes)> _stored = new(StringComparer.Ordinal);
 
     private LifeContext? _running;
@@ -99,7 +101,9 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
         return await CopyAsync(step);
     }
 
-    /// <summary>Returns the latest state from which a life can continue, or null to begin anew.</summary>
+    /// <summary>
+    /// Returns the latest cached state from which a test can resume, or null if it must start from scratch.
+    /// </summary>
     private LifeState? FindState(Life life)
     {
         if (_running is not null && _running.Life == life.Parent)
@@ -125,7 +129,7 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
             _stored.RemoveAt(0);
     }
 
-    /// <summary>Returns the cluster of a world, with the folders that its lives begin with.</summary>
+    /// <summary>Gets or creates the cluster for a topology, with the node files from which its tests start.</summary>
     private async Task<LifeContext> FindOriginAsync(string world, CancellationToken stop)
     {
         if (_origins.TryGetValue(world, out var known))

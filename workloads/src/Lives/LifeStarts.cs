@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Takes the steps that start processes or change the members.</summary>
+/// <summary>Executes the lifecycle test steps that start nodes or change the membership.</summary>
 internal sealed class LifeStarts(LifeContext step)
 {
     /// <summary>Starts a pair, and demotes n2 to a learner so that no later start waits for an election.</summary>
@@ -85,7 +85,9 @@ internal sealed class LifeStarts(LifeContext step)
         await AwaitRotationAsync();
     }
 
-    /// <summary>Waits until a leader that was started with the flag for it has rotated both keys.</summary>
+    /// <summary>
+    /// Waits until a leader started with <c>--encryption-rotate-on-startup</c> has rotated its storage and Raft keys.
+    /// </summary>
     private async Task AwaitRotationAsync()
     {
         if (step.State.Flags is not { RotatesOnStartup: true, Without: [] } || step.Life.LastStart.Stage is ""

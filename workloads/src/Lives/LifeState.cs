@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>The folders and the audit after one execution of a life, from which longer lives can branch.</summary>
+/// <summary>The node files and disk-check state after a lifecycle test, from which longer tests can resume.</summary>
 /// <param name="Images">The files of each node. The last node is the subject, which the faults strike.</param>
 internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Audit)
 {
@@ -16,7 +16,7 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
 
     public Life? Life { get; init; }
 
-    /// <summary>How the subject was last started.</summary>
+    /// <summary>The flag changes with which the node under test was last started.</summary>
     public StartChange Flags { get; init; } = new();
 
     /// <summary>The last accepted bootstrap or rotation, which the step <c>repeat</c> sends again.</summary>
@@ -28,7 +28,9 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
 
     public LifeState WithSubject(DiskImage image) => this with { Images = Images.SetItem(Images.Length - 1, image) };
 
-    /// <summary>Returns the state with the files and the expectations that a start step begins with.</summary>
+    /// <summary>
+    /// Applies a restart step's file changes to a copy of this state, and adjusts which writes must survive.
+    /// </summary>
     public LifeState Prepare(Life next)
     {
         var (step, image) = (next.Step, Subject);

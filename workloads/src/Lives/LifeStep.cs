@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>A row of <see cref="LifeSteps"/>.</summary>
+/// <summary>One kind of lifecycle test step, as listed in <see cref="LifeSteps"/>.</summary>
 /// <param name="Name">The step as request files write it. Its first word selects the action.</param>
 /// <param name="Meaning">The step in plain words.</param>
 /// <param name="Rank">Returns how early it follows an undamaged, serving life, from 0; null for never.</param>
@@ -13,10 +13,12 @@ internal sealed record LifeStep(string Name, string Meaning, Func<Life, int?> Ra
 
     public string Verb => Words[0];
 
-    /// <summary>Whether it starts new processes. A life can branch from stored folders only at such a step.</summary>
+    /// <summary>Whether the step starts node processes. Tests can resume from saved files only at such steps.</summary>
     public bool IsStart { get; init; }
 
-    /// <summary>Whether it is damage or an operator's mistake, after which the node may refuse to run.</summary>
+    /// <summary>
+    /// Whether the step simulates damage or an operator's mistake, after which the node may refuse to run.
+    /// </summary>
     public bool IsFault { get; init; }
 
     public bool NeedsPair { get; init; }

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>The table of all steps that a life can take.</summary>
+/// <summary>The catalogue of all lifecycle test steps.</summary>
 /// <remarks>
 /// Rank 0 takes each call and restart in each phase, and each fault after the whole rollout. Rank 1 takes each fault in
 /// the other phases. <see cref="LifeExplorer"/> repeats a step in later tiers, from ever more similar states.
@@ -125,7 +125,7 @@ internal static class LifeSteps
         }
     }
 
-    /// <summary>Lists one edit for each startup guard that no older copy of the sidecar reaches.</summary>
+    /// <summary>Lists one sidecar edit for each startup check that restoring an older sidecar cannot trigger.</summary>
     private static IEnumerable<LifeStep> ListEdits() =>
     [
         Edit("torn", "that is cut off", null),
@@ -183,14 +183,22 @@ internal static class LifeSteps
 
     private static int? Alone(Life life, int rank) => If(life.World == Life.Lone, rank);
 
-    /// <summary>Returns rank 0 for a lone node in any phase, and for other clusters after their rollout.</summary>
+    /// <summary>
+    /// Returns a step's priority: 0 (highest) on a single-node, single-group cluster or after the rollout; otherwise 1.
+    /// </summary>
     private static int Early(Life life) =>
         life is { World: Life.Lone } or { Stage: "BSR" } or { World: Life.Groups, Stage: "BS" } ? 0 : 1;
 
-    /// <summary>Returns rank 0 for a lone node after its rollout, and rank 1 in its other phases.</summary>
+    /// <summary>
+    /// Returns a step's priority: 0 (highest) after the rollout, otherwise 1. Null unless the cluster has one node and
+    /// one group.
+    /// </summary>
     private static int? Late(Life life) => Alone(life, life.Stage is "BSR" ? 0 : 1);
 
-    /// <summary>Returns a fault's rank for a lone node. It follows a write, or U-05 would hide its effect.</summary>
+    /// <summary>
+    /// Returns a fault's priority on a single node. Null unless a write precedes it, since elastickv may otherwise fail
+    /// to restart regardless of the fault (U-05).
+    /// </summary>
     private static int? Strike(Life life) => If(life.IsWritten, Late(life));
 
     private static int? StrikeAnywhere(Life life) =>

@@ -51,7 +51,10 @@ public abstract class MixedWorkload
     /// <summary>Returns the final reads, which check the workload's keys at the end of a run.</summary>
     public abstract ImmutableArray<Invocation> ReadEverything();
 
-    /// <summary>Whether an operation is a read that a leader can answer from its own store. What stands between MULTI and EXEC goes through the log.</summary>
+    /// <summary>
+    /// Checks whether an operation is a read that a leader can answer locally. Reads inside MULTI/EXEC go through the
+    /// Raft log instead.
+    /// </summary>
     public virtual bool IsPlainRead(Invocation invocation) => OnlyReads(invocation);
 
     /// <summary>
@@ -98,7 +101,6 @@ public abstract class MixedWorkload
         && Written(invocation.Key, invocation.Function, invocation.Value)
             .Any(written => written.Value.Text?.StartsWith(CanaryCodec.Prefix, StringComparison.Ordinal) == true);
 
-    /// <summary>Creates the exception for an operation that the workload does not support.</summary>
     protected static ArgumentException Unknown(Invocation invocation) => new($"the workload has no operation {invocation.Function}", nameof(invocation));
 
     protected static bool OnlyReads(Invocation invocation) => ReadingCalls.OnlyReads(invocation.Function, invocation.Value);

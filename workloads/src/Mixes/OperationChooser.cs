@@ -22,7 +22,9 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
 
     private static readonly RequestKind AnyWrite = new([FunctionName.Write]) { Writes = true, CarriesCanary = true };
 
-    /// <summary>A write that known issues may keep away from followers.</summary>
+    /// <summary>
+    /// A generic write request, used to ask whether known issues forbid sending writes to a follower.
+    /// </summary>
     public static RequestKind PlainWrite { get; } = new([FunctionName.Write]) { Writes = true };
 
     private readonly ImmutableArray<MixedWorkload> _turns =

@@ -9,6 +9,5 @@ internal sealed record NameSet(ImmutableArray<string> Kinds, string A, string B,
     public const string Prefixes = "prefixes", Empty = "empty", Separators = "separators", Unicode = "unicode";
     public const string Binary = "binary", Long = "long", Internal = "internal";
 
-    /// <summary>The relative probability of choosing this set.</summary>
     public int Weight { get; init; } = 1;
 }

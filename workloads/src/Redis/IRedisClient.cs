@@ -12,7 +12,6 @@ public interface IRedisClient : IAsyncDisposable
     /// </summary>
     bool IsLost { get; }
 
-    /// <summary>Sends one command and waits for its reply.</summary>
     Task<RespExchange> ExchangeAsync(RespCommand command, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>Sends the commands between MULTI and EXEC. <see cref="RespExchange.Answered.Reply"/> is that of EXEC: an array with an item for each command, or nil if nothing was done.</summary>

@@ -33,7 +33,6 @@ public sealed record RedisOutcome(OperationType Type, string? Error)
         _ => throw new ArgumentOutOfRangeException(nameof(exchange)),
     };
 
-    /// <summary>Whether the node shed the command because it is overloaded.</summary>
     internal static bool IsBusy(RespExchange exchange) =>
         exchange is RespExchange.Answered { Reply: { IsError: true, Text: { } text } } && RedisErrorTable.Busy.Matches(text);
 

@@ -8,7 +8,6 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <summary>A Redis command: its name and arguments, binary safe.</summary>
 public sealed record RespCommand(ImmutableArray<ReadOnlyMemory<byte>> Arguments)
 {
-    /// <summary>The command name, such as <c>GET</c>.</summary>
     public string Name => Encoding.UTF8.GetString(Arguments[0].Span);
 
     public static RespCommand Of(params ReadOnlySpan<string> arguments)
@@ -19,7 +18,6 @@ public sealed record RespCommand(ImmutableArray<ReadOnlyMemory<byte>> Arguments)
         return new RespCommand(encoded.MoveToImmutable());
     }
 
-    /// <summary>Returns a copy with an argument appended.</summary>
     public RespCommand With(ReadOnlyMemory<byte> argument) => new(Arguments.Add(argument));
 
     /// <summary>Serializes the command as a RESP array of bulk strings.</summary>

@@ -14,7 +14,6 @@ internal ref struct RespReader(ReadOnlySpan<byte> bytes)
     private readonly ReadOnlySpan<byte> _bytes = bytes;
     private int _position;
 
-    /// <summary>How many bytes the replies read so far took.</summary>
     public readonly int Consumed => _position;
 
     /// <summary>The next reply; null if it is not complete.</summary>

@@ -43,7 +43,6 @@ public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
     public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
         SendAsync(session, invocation, cancellationToken);
 
-    /// <summary>Reads or writes a register.</summary>
     internal static Task<Completion> SendAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) => invocation.Function switch
     {
         FunctionName.Read => session.SendAsync(invocation, RedisAccess.Read, RespCommand.Of("GET", invocation.Key!), Replies.Text, cancellationToken),

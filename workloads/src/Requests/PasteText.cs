@@ -27,7 +27,10 @@ internal static class PasteText
         return Format(sequence.Table.Protocol, requests, Space);
     }
 
-    /// <summary>Formats requests without placeholders. A script's keys are the words with the namespace.</summary>
+    /// <summary>
+    /// Formats filled-in requests as commands to paste. Arguments that contain the namespace <c>space</c> become a Lua
+    /// script's keys.
+    /// </summary>
     public static IEnumerable<string> Format(string protocol, IEnumerable<Request> requests, string space) =>
         protocol == RequestTable.Redis
             ? Request.Group(requests).SelectMany(group => FormatRedis(group, space))

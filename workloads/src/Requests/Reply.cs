@@ -40,7 +40,6 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
         var text => $"{text}".StartsWith("not sent: ", StringComparison.Ordinal),
     };
 
-    /// <summary>The error code, or an empty string.</summary>
     public string Code => (Raw as JsonObject)?[ReplyJson.Error] switch
     {
         JsonObject error => $"{error["__type"] ?? error[nameof(Code)]}".Split('#')[^1],

@@ -27,7 +27,6 @@ internal static class ReplyJson
 
     public static string Escape(string text) => Format(text)[1..^1];
 
-    /// <summary>Parses JSON, returning null if it is invalid.</summary>
     public static JsonNode? Parse(string text)
     {
         try

@@ -44,7 +44,6 @@ internal sealed class RequestTable
     /// <summary>The <see cref="RequestSection.States"/> that all sections have.</summary>
     public OrderedDictionary<string, List<Request>> States { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The possible values of each variable.</summary>
     public Dictionary<string, string[]> Choices { get; }
 
     /// <summary>Pairs such as <c>(sort, SMEMBERS)</c>: a keyword with a command, field or variable.</summary>

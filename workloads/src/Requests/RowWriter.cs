@@ -3,7 +3,6 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>Writes requests as <see cref="RowReader"/> reads them.</summary>
 internal static class RowWriter
 {
-    /// <summary>The separator tokens of the request line syntax.</summary>
     public static readonly string[] Separators = [";", "||", "=>", " #"];
 
     /// <param name="sides">What each connection sends at the same moment.</param>

@@ -7,7 +7,6 @@ namespace Elastickv.Jepsen.Workloads.S3;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IObjectStore : IAsyncDisposable
 {
-    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable { get; }
 
     Task<ObjectAnswer> PutAsync(string key, string body, CancellationToken cancellationToken);
@@ -15,7 +14,6 @@ public interface IObjectStore : IAsyncDisposable
     /// <summary>Writes an object by multipart upload. It becomes visible only on completion.</summary>
     Task<ObjectAnswer> UploadAsync(string key, ImmutableArray<string> parts, CancellationToken cancellationToken);
 
-    /// <summary>Reads the body of an object.</summary>
     Task<ObjectAnswer> GetAsync(string key, CancellationToken cancellationToken);
 
     /// <summary>Reads the entity tag, without quotes, that the listing has for an object.</summary>

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>The outcome of an S3 object request.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">The error text, or null.</param>
 /// <param name="Text">What was read; null if there is no such object.</param>

@@ -57,7 +57,6 @@ internal sealed class ChunkedObject(WorkloadTools tools)
         return ServiceSteps.Invoke(FunctionName.Read, Group, ReadWhole().With("Range", range));
     }
 
-    /// <summary>Returns a write of the object, or null if none is due.</summary>
     public Invocation? TryWrite(OperationSlot slot)
     {
         var isWanted = !IsWritten || (_writtenPhase < EncryptedPhase && slot.Phase >= EncryptedPhase);

@@ -5,7 +5,6 @@ namespace Elastickv.Jepsen.Workloads.Services;
 /// <summary>A client for one node's AWS API. It never retries, and returns errors instead of throwing them.</summary>
 internal interface IServiceApi
 {
-    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable => true;
 
     Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken);

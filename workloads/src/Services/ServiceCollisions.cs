@@ -42,7 +42,8 @@ internal static class ServiceCollisions
         name.Contains(RaceSample.Group, StringComparison.Ordinal) && Ascii.IsValid(name);
 
     /// <summary>
-    /// Validates a new request against the model. Returns samples of the subject's requests, with the new one last.
+    /// Checks that the model supports a new racing request. Returns all of <c>subject</c>'s requests with sample
+    /// values, followed by the new one.
     /// </summary>
     /// <exception cref="FormatException">
     /// The model does not support the request, or its data is shared between attempts.

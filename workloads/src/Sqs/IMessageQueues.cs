@@ -9,7 +9,6 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IMessageQueues : IAsyncDisposable
 {
-    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable { get; }
 
     Task<MessageAnswer> SendAsync(string queue, string group, string body, CancellationToken cancellationToken);

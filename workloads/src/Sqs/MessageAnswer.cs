@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-/// <summary>The outcome of an SQS request.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">The error message, or null on success.</param>
 /// <param name="Text">The returned message body, count or URL, if any.</param>

@@ -17,8 +17,8 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     private const int MaxPolls = 50;
 
     /// <summary>
-    /// The number of consecutive empty receives that end the drain of a partitioned queue. A busy node ends a receive
-    /// early, so each partition gets two turns at being scanned first.
+    /// The number of consecutive empty receives after which a partitioned queue counts as drained. It lets each
+    /// partition be scanned first twice, since a busy node may skip later partitions.
     /// </summary>
     private const int EmptyReceives = 8;
 

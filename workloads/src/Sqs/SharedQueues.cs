@@ -3,7 +3,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-/// <summary>The queue state that all clients of a run share.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SharedQueues : IDisposable
 {
@@ -15,7 +14,6 @@ public sealed class SharedQueues : IDisposable
     /// <summary>The last receipt of each message that was received, by its body.</summary>
     public ConcurrentDictionary<string, string> Receipts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The drain state of each queue, by queue name.</summary>
     internal ConcurrentDictionary<string, QueueDrain> Drains { get; } = new(StringComparer.Ordinal);
 
     public void Dispose()

@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimeProvider time)
 {
     /// <summary>
-    /// The replays that confirm a difference, and the maximum trials per lifecycle. A random two-valued reply survives
-    /// two trials and the replays about once in 1,000.
+    /// The number of replays that confirm a difference, and the maximum trials per admin sequence. After two trials, a
+    /// random two-valued reply is wrongly confirmed about once in 1,000 times.
     /// </summary>
     private const int Replays = 4, MaxTrials = 3;
 
@@ -34,7 +34,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public bool SendsAll { get; init; }
 
-    /// <summary>Whether the restarts, and the starts without each flag, are compared even if the time is up.</summary>
+    /// <summary>
+    /// Whether the sequences that restart nodes or omit a startup flag run even after the time budget expires.
+    /// </summary>
     public bool SendsStarts { get; init; }
 
     public AddedRows Added { get; init; } = new([]);

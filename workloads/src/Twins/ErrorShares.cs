@@ -23,7 +23,8 @@ internal sealed class ErrorShares
         .Select(one => $"  {one.Key}: {one.Value.Errors} of {one.Value.All} replies");
 
     /// <summary>
-    /// Describes routes where over two thirds of replies are errors. Sections are excluded, since many provoke errors.
+    /// Describes the cluster topologies on which over two thirds of replies are errors. Request table sections are not
+    /// rated, since many provoke errors deliberately.
     /// </summary>
     public IEnumerable<string> ListRefusingRoutes() => _routes.Where(one => 3 * one.Value.Errors > 2 * one.Value.All)
         .Select(one => $"most {one.Key}, where {one.Value.Errors} of {one.Value.All} replies were errors");

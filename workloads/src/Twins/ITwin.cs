@@ -28,6 +28,5 @@ internal interface ITwin
     /// <summary>Removes the cluster, so that the next sequence goes to a new one.</summary>
     Task DiscardAsync();
 
-    /// <summary>Removes the cluster that has the given topology.</summary>
     Task DiscardAsync(Route route) => DiscardAsync();
 }

@@ -7,7 +7,10 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// </summary>
 internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
 {
-    /// <summary>The sign test's thresholds, in rounds, because one node stall affects many replies.</summary>
+    /// <summary>
+    /// The sign test's thresholds for confirming and dismissing a difference. They count replayed batches instead of
+    /// replies, because one node stall affects many replies.
+    /// </summary>
     private const int Hits = 16, MaxMisses = 2;
 
     private const int MaxSuspects = 4, Copies = 4, Neighbours = 8;

@@ -13,8 +13,8 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     private const int Rounds = 2, MaxReplays = 300, MaxDifferences = 5;
 
     /// <summary>
-    /// The candidate-only occurrences needed to report an outcome as new. An outcome that is merely twice as frequent
-    /// there passes once in 190,000 times.
+    /// How often only the candidate must produce an outcome for it to count as new. One that is merely twice as likely
+    /// as on the baseline is misreported once in 190,000 times.
     /// </summary>
     private const int Hits = 30;
 

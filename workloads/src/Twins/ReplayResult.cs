@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>The result of replaying a difference between two builds.</summary>
 internal enum ReplayResult
 {
     Repeated,

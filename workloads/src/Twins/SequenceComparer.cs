@@ -19,7 +19,6 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     /// <summary>The operations to skip, mapped to the known issues that require it.</summary>
     public required ILookup<string, string> Avoided { get; init; }
 
-    /// <summary>The baseline's name in the report.</summary>
     public required string Baseline { get; init; }
 
     public required Action<string> Progress { get; init; }

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// <summary>An unconfirmed difference between two builds' replies, at request index <c>At</c> of a trial.</summary>
 internal sealed record Suspect(Trial Trial, int At)
 {
-    /// <summary>The operation after which the contents differ, if other reads show that.</summary>
+    /// <summary>The operation that made the two builds' stored data diverge, if other reads identify it.</summary>
     public string? Writer { get; init; }
 
     public Opinion Opinion { get; init; } = new();
@@ -13,7 +13,9 @@ internal sealed record Suspect(Trial Trial, int At)
     /// <summary>The cause of the earlier difference under which the report groups this one, if any.</summary>
     public string? Like { get; init; }
 
-    /// <summary>The changes that shrinking must keep; null if any of its kind will do.</summary>
+    /// <summary>
+    /// The field changes that shrinking must preserve; null to accept any difference of the same kind.
+    /// </summary>
     public HashSet<FieldChange>? Sought { get; init; }
 
     public HashSet<FieldChange> Changes => [.. FieldChange.List(Expected.Value, Actual.Value)];

@@ -11,8 +11,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedger ledger, Action<string> progress)
 {
     /// <summary>
-    /// The reproductions required initially and on new clusters. A reply that is random on both builds passes all of
-    /// them once in a million.
+    /// How often a difference must reproduce, first on the current clusters and then on new ones. A random reply is
+    /// wrongly confirmed once in a million times.
     /// </summary>
     private const int FirstReplays = 4, FinalReplays = 16;
 
@@ -154,8 +154,8 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         && confirmed.Exists(shown => shown.Opinion.Returns == id && shown.SharesTrigger(suspect)));
 
     /// <summary>
-    /// Checks whether a difference repeats a reported error change, and needs no shrinking. A passing example covers
-    /// neither new refusals nor errors that the model rejects.
+    /// Checks whether a difference repeats an already reported error change, and so needs no shrinking. If that change
+    /// was tolerated, newly failing requests and errors that the model rejects are not repeats.
     /// </summary>
     private bool IsGrouped(Suspect suspect) => suspect.ErrorChange is { } change && _reported.Exists(one =>
         one.ErrorChange == change && one.Opinion.Fixes is null

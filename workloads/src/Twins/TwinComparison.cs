@@ -50,8 +50,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     public bool SendsAll { get; init; }
 
     /// <summary>
-    /// The minimum number of derived sequences. They and all earlier sections may overrun the duration, so that a busy
-    /// machine does not test less.
+    /// The minimum number of generated request variants to send. The comparison may overrun its duration to reach it,
+    /// so that a busy machine does not test less.
     /// </summary>
     public int MinDerived { get; init; }
 

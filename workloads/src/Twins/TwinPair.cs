@@ -195,8 +195,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// Finds the first request after which the final reads differ. The read that showed the difference does not count,
-    /// nor does one that is known to differ, because such a read may itself be what changed.
+    /// Finds the first request after which the builds' stored data differs. Avoids read commands already seen to
+    /// differ, since their own behavior may have changed.
     /// </summary>
     public async Task<string?> FindWriterAsync(Suspect suspect, IEnumerable<Suspect> known, CancellationToken stop)
     {

@@ -84,9 +84,7 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
         ];
     }
 
-    /// <summary>
-    /// Starts a round of derivation, and returns the original sequences whose arguments will be varied.
-    /// </summary>
+    /// <summary>Generates new unmutated request sequences, whose arguments <c>Derive</c> later mutates.</summary>
     public List<RequestSequence> DrawOriginals()
     {
         _derivations = [.. tables.SelectMany(table => Derivation.Begin(table, _randoms[table]))];

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>How a run of a test ended.</summary>
 internal enum Ending
 {
     Passed,

@@ -10,6 +10,5 @@ internal sealed record Reply(Ending Ending, long Steps = 0, double Seconds = 0)
 
     public TestName[] Tests { get; init; } = [];
 
-    /// <summary>The failure message, if any.</summary>
     public string? Message { get; init; }
 }

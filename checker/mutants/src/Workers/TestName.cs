@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>One test case.</summary>
 /// <param name="Fixture">The full name of its class.</param>
 /// <param name="Place">The zero-based index among the fixture's cases, since names need not be unique.</param>
 internal sealed record TestName(string Fixture, int Place, string FullName)

@@ -37,8 +37,8 @@ public static class GoReports
     }
 
     /// <summary>
-    /// Returns the goroutine dumps relevant to a cause: every node's last for an outage, since nodes may wait for each
-    /// other, or the halted node's first.
+    /// Returns the goroutine dumps relevant to a cause. An outage gets the last dump of every node, since nodes may
+    /// wait for each other. A halt gets the first dump of the halted node.
     /// </summary>
     private static IEnumerable<GoroutineDump?> FindDumps(RunRecord run, Cause cause)
     {

@@ -39,8 +39,9 @@ internal sealed partial record GoroutineDump(string Node, List<GoStack> Goroutin
     }
 
     /// <summary>
-    /// Groups equal stacks. An idle server also waits, in selects and receives, so waits for a lock or to send come
-    /// first, then the node's own code, then the largest groups.
+    /// Groups goroutines with equal stacks. Those blocked on a lock or channel send come first, because waits in
+    /// selects and receives are normal in an idle server. Ties favour stacks in the node's own code, then larger
+    /// groups.
     /// </summary>
     public static ImmutableArray<CallStack> Group(IEnumerable<GoroutineDump> dumps)
     {

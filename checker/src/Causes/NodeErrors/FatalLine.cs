@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
 /// <summary>
-/// Finds the line in which a node says why it exits. That need not be its last line, because other goroutines go on
-/// logging until the process ends. Their lines have a level, and that of <c>log.Fatal</c> has none.
+/// Finds the log line in which a node says why it exits. Other goroutines may log after that line, but their lines have
+/// a log level, whereas <c>log.Fatal</c> prints none.
 /// </summary>
 internal static partial class FatalLine
 {

@@ -49,7 +49,7 @@ internal static partial class FatalReports
 
     public static bool IsCrashHead(string line) => CrashHead().IsMatch(line);
 
-    /// <summary>The first frames in the node's own code, from the lines after the first.</summary>
+    /// <summary>Parses a crash report and returns the innermost stack frames that are in the node's own code.</summary>
     public static List<(string Function, string? Source)> ReadFrames(List<string> lines) =>
         [.. OwnFrames(lines).Take(MaxFrames)];
 

@@ -20,7 +20,9 @@ internal sealed record NodeError(string Text, string Signature)
     /// <summary>The first frames in the node's own code, each as <c>function (file:line)</c>.</summary>
     public ImmutableArray<string> Frames { get; init; } = [];
 
-    /// <summary>The methods of protocol servers in a crash's stack. Handlers are named after their commands.</summary>
+    /// <summary>
+    /// The names of the request handlers in a crash's stack, which tell what command was being served.
+    /// </summary>
     public ImmutableArray<string> Handlers { get; init; } = [];
 
     /// <summary>The number of the report's first line in the output that it was read from, from 0.</summary>

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
 /// <summary>
-/// Finds the panics that a node logged and survived. Any one of these proves one, in any format: a stack that passes
-/// through <c>panic</c>, an attribute of that name, or a <see cref="PanicText"/>.
+/// Finds the panics that a node logged and survived. A log entry in any format counts if it has a stack that passes
+/// through <c>panic</c>, an attribute named <c>panic</c>, or text that <see cref="PanicText"/> recognizes.
 /// </summary>
 internal static partial class RecoveredPanics
 {

@@ -2,7 +2,6 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Formats times for findings.</summary>
 internal static class InvariantText
 {
     private const double NanosecondsPerSecond = 1e9;

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// The keys on which an operation ran that the model does not know. Such an operation may have done anything to its
-/// key, and one without a key to every key, so no violation is proven there.
+/// The keys touched by operations that the model does not support. No violation can be proven on these keys, because
+/// the effects are unknown. An unsupported operation without a key affects every key.
 /// </summary>
 internal sealed class UnknownCalls
 {

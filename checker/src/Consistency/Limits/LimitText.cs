@@ -2,7 +2,6 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 
-/// <summary>Formats time and memory limits for messages.</summary>
 internal static class LimitText
 {
     public static string OfTime(SearchLimits limits) => $"the time limit of {(limits.Whole ?? limits).Time.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture)} s";

@@ -20,7 +20,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 /// <param name="model">Defaults to a register.</param>
 public sealed class LinearizabilityChecker(LinearizableModel? model = null, SearchLimits? limits = null, TimeProvider? clock = null) : IChecker
 {
-    /// <summary>The maximum time spent on building an explanation.</summary>
     private static readonly TimeSpan TimeToExplain = TimeSpan.FromSeconds(3);
 
     /// <summary>The shorter explanation time limit for large partitions, where more time rarely helps.</summary>

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// <summary>Computes the memory left for checking once a history is loaded.</summary>
 internal static class HistoryMemory
 {
-    /// <summary>The divisor of the memory limit that gives the headroom for untracked allocations.</summary>
+    /// <summary>One part in this many of the memory limit is kept free for untracked allocations.</summary>
     private const int FreeShare = 8;
 
     /// <param name="limit">The process memory limit, in bytes.</param>

@@ -105,6 +105,5 @@ public static class HistoryModelCatalogue
         new InvariantModel("total-queue", "enqueue v, dequeue, drain: lost, duplicated, out of order", request => new TotalQueue(inOrder: request.Consistency is not Unordered), "fifo", Unordered),
     ];
 
-    /// <summary>Returns the model with the given name, or null.</summary>
     public static IHistoryModel? Find(string name) => All.FirstOrDefault(model => string.Equals(model.Name, name, StringComparison.Ordinal));
 }

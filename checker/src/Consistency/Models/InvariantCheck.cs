@@ -18,7 +18,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// </param>
 internal sealed class InvariantCheck(string name, Func<IInvariant> create, HistoryNeeds needs, CheckRequest request, IReadOnlyCollection<string> lasting) : IFileHistoryCheck
 {
-    /// <summary>The time limit for minimizing violations.</summary>
     private static readonly TimeSpan MinimizationTimeout = TimeSpan.FromSeconds(1);
 
     private readonly CallTable _table = new(needs);

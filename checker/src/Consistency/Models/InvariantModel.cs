@@ -16,7 +16,8 @@ internal sealed class InvariantModel(string name, string summary, Func<CheckRequ
     public HistoryNeeds Needs { get; init; } = HistoryNeeds.OnlyTime;
 
     /// <summary>
-    /// The violation kinds whose proofs can be minimized, because other calls cannot explain them away.
+    /// The kinds of violation that hold whatever the rest of the history contains, so that their proofs can be
+    /// minimized.
     /// </summary>
     public IReadOnlyCollection<string> MinimizableKinds { get; init; } = [];
 

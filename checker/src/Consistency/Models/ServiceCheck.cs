@@ -68,8 +68,8 @@ internal sealed class ServiceCheck(
     }
 
     /// <summary>
-    /// Parses a group's calls into steps, and reports unsupported requests. If such a request may have written, returns
-    /// the steps before it for a sequential group, and null otherwise.
+    /// Parses the calls on one group of keys into atomic steps, and reports unsupported requests. At an unsupported
+    /// request that may have written, it returns the steps so far if <c>isSequential</c>, and otherwise null.
     /// </summary>
     private List<ServiceCall>? Parse(string? group, List<Call> calls, bool isSequential)
     {

@@ -55,7 +55,8 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
     }
 
     /// <summary>
-    /// Compares the replies on private keys, and returns the calls on shared ones, each with its group as key.
+    /// Compares the replies on keys that only one process used with the specification. Returns the other calls for the
+    /// linearizability check, keyed by their group of related keys.
     /// </summary>
     protected abstract List<SharedCall<T>> CompareOrShare(CallTable table, CancellationToken cancellationToken);
 

@@ -8,7 +8,6 @@ internal sealed class TransactionHistoryModel(TransactionModel model, string sum
 {
     public string Name { get; init; } = model.Name();
 
-    /// <summary>The default consistency model.</summary>
     public string DefaultConsistency { get; init; } = TransactionChecker.UsualConsistency;
 
     public string Summary => summary;

@@ -14,14 +14,16 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// <param name="position">The command's index in the operation.</param>
 internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep<Keyspace>
 {
-    /// <summary>The label of an entry that the running operation has found expired.</summary>
+    /// <summary>
+    /// The label under which the model keeps a key's old value after the running operation finds the key expired.
+    /// </summary>
     public const string Expired = "expired";
 
     private const string Original = "original";
 
     /// <summary>
-    /// Limits on the keys and outcomes for which deviations are enumerated, since combinations grow exponentially.
-    /// Beyond them, differences get generic names.
+    /// The most keys and outcomes of a command for which known deviations from Redis are tried, since their
+    /// combinations grow exponentially. Beyond these limits, a wrong reply is reported under a generic name.
     /// </summary>
     private const int MaxKeys = 4, MaxOutcomes = 64;
 

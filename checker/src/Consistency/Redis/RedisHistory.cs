@@ -26,7 +26,9 @@ public static class RedisHistory
     /// <summary>The operation name for commands sent one by one, on keys that no other process uses.</summary>
     public const string Sequence = "sequence";
 
-    /// <summary>The kind of finding for a reply that differs from Redis's without any concurrency.</summary>
+    /// <summary>
+    /// The kind of finding for a reply that differs from real Redis although no other client used its keys.
+    /// </summary>
     public const string Incompatible = "redis-incompatible";
 
     /// <summary>An error reply: <c>[["error", text]]</c>.</summary>

@@ -11,7 +11,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// <param name="earlier">The script's preceding commands.</param>
 internal sealed class ScriptLeftovers(RedisCommand command, IEnumerable<RedisCommand> earlier, RedisCall call)
 {
-    /// <summary>The label of a sorted set as it was stored before the script.</summary>
+    /// <summary>
+    /// The label under which the model keeps the contents that a sorted set had before the script began.
+    /// </summary>
     public const string Stored = "stored";
 
     private const string Deadline = "deadline";

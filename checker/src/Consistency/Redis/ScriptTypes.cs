@@ -18,8 +18,8 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
         [RedisEntry.Text, RedisEntry.List, RedisEntry.Hash, RedisEntry.Set, RedisEntry.SortedSet, RedisEntry.Stream];
 
     /// <summary>
-    /// Returns a key's replaced value if it may reappear after the script, or null. Additions to a list, sorted set or
-    /// stream do not delete it.
+    /// Returns the old value of a key that a script gave another type, if elastickv may show that value again
+    /// afterwards; otherwise null. Adding to a list, sorted set or stream does not delete the old value.
     /// </summary>
     public static RedisEntry? FindSurvivor(Keyspace keyspace, string key) =>
         keyspace[key]?.Type is RedisEntry.List or RedisEntry.SortedSet or RedisEntry.Stream

@@ -3,14 +3,16 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
 /// <summary>
-/// Decides which command a difference is named after, so that one bug has one name whichever command reveals it. A
-/// write is blamed for a later difference until a reply has confirmed its effect.
+/// Decides which command to blame for a reply that differs from Redis, so that a bug gets the same name whichever
+/// command reveals it. A write stays suspect until a reply has confirmed its effect.
 /// </summary>
 internal sealed class Suspects
 {
     private readonly Dictionary<string, Suspect> _byKey = new(StringComparer.Ordinal);
 
-    /// <summary>Names a difference, and returns the earlier write that it is blamed on, if any.</summary>
+    /// <summary>
+    /// Returns the name under which a wrong reply is reported, and the earlier write that is blamed for it, if any.
+    /// </summary>
     public (string Variant, long? Write) Blame(RedisCommand command, string rule)
     {
         var suspect = command.Keys.Select(key => _byKey.GetValueOrDefault(key)).MaxBy(one => one?.Operation);

@@ -5,7 +5,8 @@ using Elastickv.Jepsen.Checker.Consistency.Specifications;
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
 /// <summary>
-/// The context of one evaluation of a step. The step is evaluated again with each deviation that it queries enabled.
+/// The inputs for evaluating one request against the model, including which known deviations from AWS are enabled. If
+/// the evaluation asks about a disabled deviation, it is repeated with that deviation enabled.
 /// </summary>
 /// <param name="now">What the server's clock may show.</param>
 /// <param name="isAnswered">Whether there is a reply to match.</param>

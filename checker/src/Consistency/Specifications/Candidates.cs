@@ -8,7 +8,8 @@ internal sealed class Candidates<T>(IEnumerable<Candidate<T>> candidates) : IEqu
     where T : IEquatable<T>
 {
     /// <summary>
-    /// The maximum number of deviating states kept. A dropped deviation is still reported, under a generic name.
+    /// The most states kept that are reachable only through known deviations from the specification. A reply that needs
+    /// a discarded state is still reported, under a generic name.
     /// </summary>
     private const int MaxDeviating = 64;
 

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
 /// <summary>
-/// Minimizes anomalies, so that the listed transactions violate the model on their own but not after any one of them,
-/// and the reads of its writes, is removed.
+/// Reduces each anomaly to a minimal set of transactions that violates the model. Removing any one transaction, along
+/// with the reads of its writes, removes the violation.
 /// </summary>
 /// <param name="contradictedBy">Maps an anomaly name to the anomalies forbidden by the model that it violates.</param>
 /// <param name="analyse">Creates the analysis of an excerpt.</param>
@@ -25,8 +25,8 @@ internal sealed class SmallestProofs(
     private readonly Excerpts _excerpts = new(index);
 
     /// <summary>
-    /// Minimizes and deduplicates anomalies, most severe first. An anomaly can contain a smaller one of another type,
-    /// but the first contains none that the requested model forbids.
+    /// Minimizes and deduplicates anomalies, most severe first. Only the first result is guaranteed to contain no
+    /// smaller forbidden anomaly of another type.
     /// </summary>
     /// <param name="anomalies">Most severe first.</param>
     /// <param name="asked">The anomalies that the requested model forbids.</param>

@@ -27,7 +27,6 @@ public sealed class TransactionChecker(
     /// </summary>
     private static readonly TimeSpan TimeToFindWeaker = TimeSpan.FromSeconds(3);
 
-    /// <summary>The time limit for minimizing anomalies.</summary>
     private static readonly TimeSpan MinimizationTimeout = TimeSpan.FromSeconds(3);
 
     private readonly ConsistencyModel _model =
@@ -106,8 +105,8 @@ public sealed class TransactionChecker(
     }
 
     /// <summary>
-    /// Returns the anomalies forbidden by the model that directly prohibits the given one, or else by the weakest model
-    /// that it violates.
+    /// Finds the consistency model that directly forbids <c>anomaly</c>, or else the weakest model that <c>anomaly</c>
+    /// violates, and returns everything that this model forbids.
     /// </summary>
     private ForbiddenAnomalies ContradictedBy(string anomaly) =>
         options is not { IsOnlyAnomalies: true } && ConsistencyModels.Opposing(anomaly) is { } model

@@ -51,8 +51,8 @@ internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = nu
     }
 
     /// <summary>
-    /// Restricts the phases to those that this cluster's disks show, and removes the canaries' write order, because it
-    /// is unknown which cluster received each value.
+    /// Returns a copy of the run with only the rollout phases that this cluster's disks show. The order in which canary
+    /// values were written is dropped, because it is unknown which cluster received each value.
     /// </summary>
     private static RunRecord WithOwnPhasesAndNoOrder(RunRecord cluster) => cluster with
     {

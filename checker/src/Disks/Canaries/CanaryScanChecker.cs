@@ -165,8 +165,9 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     }
 
     /// <summary>
-    /// Describes the positive control that is missing from a disk, or returns null. The control is a phase 0 value or,
-    /// if none can be expected, a wrapped key from the sidecar.
+    /// Names the data that the scan should have found on a disk, as proof that it works, but did not; null if nothing
+    /// is missing. That data is a value written before encryption or, if none can be expected, a wrapped key from the
+    /// sidecar.
     /// </summary>
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {
@@ -182,8 +183,8 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     }
 
     /// <summary>
-    /// Checks whether a member joined with an empty disk after the storage cutover. It encrypts old entries as it
-    /// applies them, and its snapshots pass them on.
+    /// Checks whether a member joined with an empty disk after storage encryption was enabled. Such a member encrypts
+    /// old cleartext values as it replays the log, and its snapshots spread the encrypted copies.
     /// </summary>
     private static bool MayHaveEncryptedOldValues(ImmutableArray<RunEvent> timeline) => timeline
         .SkipWhile(happened => happened is not { Kind: RunEventKind.Phase, Name: Phase.Phase1 })

@@ -16,8 +16,8 @@ internal sealed class FileLeaks(DiskImage image, string path, int markers, int n
     private readonly FirstSightings _wholes = new(named);
 
     /// <summary>
-    /// The partial matches. Kept separately so that they never evict a full match, since their own full match may still
-    /// be found.
+    /// The earliest partial matches of searched values. They are kept apart so that they never evict a full match,
+    /// since a partial match is dropped if its whole value is found.
     /// </summary>
     private readonly FirstSightings _parts = new(named);
 

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Keeps the first occurrence of the earliest markers in a file. A later one is rejected with one comparison, since a
-/// file may contain millions.
+/// Keeps the first few searched values found in a file, each at its first occurrence. Later matches cost one
+/// comparison, since a file may contain millions.
 /// </summary>
 /// <param name="named">How many are kept.</param>
 internal sealed class FirstSightings(int named)

@@ -4,8 +4,9 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Prevents false leaks when a later value shares bytes with an earlier one that may be in cleartext. A value contained
-/// in the earlier one inherits its phase; one that shares only its search needle gets a new needle.
+/// Prevents false leak reports when a value shares bytes with an earlier value that may legally be in cleartext. A
+/// value wholly inside the earlier one is treated as equally old. If only its search pattern is shared, another pattern
+/// is chosen.
 /// </summary>
 internal sealed class SharedBytes
 {
@@ -89,7 +90,10 @@ internal sealed class SharedBytes
         _needles[match.Needle] = new Needle(value.Slice(start, length), start);
     }
 
-    /// <summary>A position of the value at which the other one, aligned at a common part, differs or has ended.</summary>
+    /// <summary>
+    /// Aligns two values at the given offsets, and returns a position in <c>value</c> where <c>other</c> differs or has
+    /// no byte.
+    /// </summary>
     private static int FindDifference(ReadOnlySpan<byte> value, int inValue, ReadOnlySpan<byte> other, int inOther)
     {
         var after = inValue + value[inValue..].CommonPrefixLength(other[inOther..]);

@@ -11,8 +11,8 @@ internal sealed record Sighting(Origin Origin, Marker Marker, bool Reversed, Lay
     public (int Start, int Length)? Part { get; init; }
 
     /// <summary>
-    /// The sort key for reporting. Matches in unescaped text come last, because unescaping finds the text's plain
-    /// values again at a less precise offset.
+    /// The sort key for reporting. Matches found by decoding escapes come last, because they may repeat a raw match
+    /// with a less precise offset.
     /// </summary>
     public (bool IsEscaped, long Offset) Rank => (Layer?.BeginsWithEscapes == true, Origin.Offset);
 }

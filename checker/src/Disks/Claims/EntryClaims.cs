@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
 /// <summary>
-/// Decides whether undecoded Raft entries can explain a difference between a store and its log. An entry type missing
-/// from the format inventory may write any row; a listed one only its declared prefixes.
+/// Decides whether Raft entries that the suite cannot decode explain a difference between a store and its log. An entry
+/// type in the inventory of known formats may write only its declared key prefixes; other types may write any row.
 /// </summary>
 internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
 {

@@ -23,7 +23,7 @@ internal static class UnlistedRows
         return row.IsUnlisted;
     }
 
-    /// <summary>Reports a row of a prefix under which the log writes nothing.</summary>
+    /// <summary>Reports a stored row as being of unknown format, because no Raft entry writes its key prefix.</summary>
     public static void ReportLocal(ReplicaState state, StoredRow row, AuditNotes notes) =>
         Report(state, row, notes, "rows of its own under", InventoryLine.Local);
 

@@ -10,8 +10,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 internal sealed class LateRounds
 {
     /// <summary>
-    /// The longest tolerated chain of dependent transactions under the old key. Not zero, because a proposer may apply
-    /// entries before its leader.
+    /// The longest tolerated chain of transactions that each saw the previous one's commit yet still use the replaced
+    /// Raft key. A short chain is legal, because a proposer may apply entries before its leader does.
     /// </summary>
     private const int MostDependent = 2;
 

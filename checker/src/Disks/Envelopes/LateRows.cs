@@ -29,7 +29,10 @@ internal sealed class LateRows(DiskImage image)
         : Sources.Where(other => other.Index >= index && other.Index < (source.Index ?? ulong.MaxValue))
             .MinBy(other => other.Index);
 
-    /// <summary>Whether a version was written after the baseline. False if that is too large or damaged.</summary>
+    /// <summary>
+    /// Checks whether a row version was written after the <c>baseline</c> snapshot. Returns false if the snapshot is
+    /// damaged or too large to load.
+    /// </summary>
     /// <exception cref="IOException">The baseline cannot be read.</exception>
     public bool IsAfter(RowSource baseline, RowSource source, StoredRow row)
     {

@@ -80,8 +80,8 @@ internal sealed class DiskKeys : IDisposable
     public bool MayExist(uint keyId) => !HasSidecars || _sidecars.Values.Any(sidecar => sidecar.Keys.ContainsKey(keyId));
 
     /// <summary>
-    /// Whether enough sidecars are readable to know all keys and cutovers. False if a node that was not quiescent lacks
-    /// one, since only it may have known the latest.
+    /// Whether enough sidecars are readable to know all keys and cutovers. False if the sidecar of a node that was not
+    /// at rest is missing, since that node alone may have known the latest change.
     /// </summary>
     public bool HasSidecars => _sidecars.Count > 0 && !_isOneMissing;
 

@@ -55,7 +55,10 @@ internal sealed class DecodedDisk
 
     public List<RegistryRow> Registry { get; } = [];
 
-    /// <summary>The live versions of all groups. A seal is <see cref="Clear"/>, or names key, node and epoch.</summary>
+    /// <summary>
+    /// The live row versions of all Raft groups. <c>Seal</c> is <see cref="Clear"/> for cleartext, or else names the
+    /// key, node and epoch that encrypted the row.
+    /// </summary>
     public List<(byte[] Key, string Seal, byte[] Plain)> Rows { get; } = [];
 
     /// <summary>The proposals in the default group's log, by index.</summary>
@@ -115,7 +118,7 @@ internal sealed class DecodedDisk
                 : (Clear, payload.Body.ToArray());
     }
 
-    /// <summary>Records an envelope's nonce, and returns its seal.</summary>
+    /// <summary>Records an envelope's nonce, and returns a text naming its key id, node and epoch.</summary>
     private string AddNonce(Envelope envelope, KnownKey key, KeyPurpose purpose)
     {
         var nonce = Nonce.Parse(envelope.NonceBytes);

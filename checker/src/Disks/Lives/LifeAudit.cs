@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Disks.Lives;
 
 /// <summary>
-/// Checks each new disk of a life for cleartext, unwrapped keys and reused nonces. It holds the writes, keys and nonces
-/// of the earlier steps, and is immutable so that lives can branch.
+/// Checks a disk for cleartext, unwrapped keys and reused nonces after each step in a sequence of admin calls and
+/// restarts. It remembers the writes, keys and nonces of earlier steps, and is immutable so that sequences can branch.
 /// </summary>
 /// <param name="Keks">The key-encryption keys of the cluster.</param>
 internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)

@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Disks.Lives;
 
-/// <summary>The invariants that one step of a life can break. A detail may follow the kind after a colon.</summary>
+/// <summary>
+/// The kinds of violation checked after each step in a sequence of admin calls and restarts. A violation is written
+/// <c>kind</c> or <c>kind: detail</c>.
+/// </summary>
 internal static class LifeViolations
 {
     public const string Stops = "stops", PeerStops = "peer-stops", NotServing = "not-serving";

@@ -20,7 +20,8 @@ internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulon
     public bool MayBeRefused { get; init; }
 
     /// <summary>
-    /// Whether the stored version may be higher than <c>Commit</c>, because of entries that no log still holds.
+    /// Whether the row's stored timestamp may exceed <c>Commit</c>, because an entry that no log still holds may
+    /// already have used that timestamp.
     /// </summary>
     public bool MayRise { get; init; }
 }

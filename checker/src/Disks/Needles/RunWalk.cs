@@ -7,10 +7,8 @@ internal ref struct RunWalk(ReadOnlySpan<byte> text, LetterSet letters, int shor
 
     public int Start { get; private set; }
 
-    /// <summary>The exclusive end of the current run.</summary>
     public int End { get; private set; }
 
-    /// <summary>Goes on to the next run; false when there is none.</summary>
     public bool Next()
     {
         var found = letters.IndexOfRun(_text[End..], shortest);

@@ -166,9 +166,9 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
     }
 
     /// <summary>
-    /// Checks whether an unregistered epoch is legitimate: a replica may encrypt rows, but not proposals, before its
-    /// registration commits (spec §5.6), and a rotation or stop can prevent that commit. Its sidecar must have the
-    /// epoch.
+    /// Checks whether a node may use a nonce epoch that it never registered. This is legal only for a storage key and
+    /// an epoch that its sidecar has reached: a replica encrypts rows before its registration commits (spec §5.6), and
+    /// a rotation or stop can prevent that commit.
     /// </summary>
     private static bool MaySealUnregistered((uint KeyId, ushort Node, ushort Epoch) writer, DiskKeys keys) =>
         keys.Ring.Find(writer.KeyId) is { Purpose: KeyPurpose.Storage } && keys.EpochOf(writer.Node, writer.KeyId) >= writer.Epoch;

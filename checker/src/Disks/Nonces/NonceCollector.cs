@@ -157,8 +157,8 @@ internal sealed class NonceCollector(
             : use.Entry() is { } entry ? origins.WithOrigin(finding, entry) : finding;
 
     /// <summary>
-    /// Adds the client operations of both uses to a nonce reuse finding. The finding gets the capture's time, unless
-    /// both are known and the later ran since the node's previous capture.
+    /// Adds the client operations behind both uses of a nonce to the finding. The finding is dated by the disk capture,
+    /// unless both operations are known and the later one ran after the node's previous capture.
     /// </summary>
     private Finding TraceReuse(Finding finding, NonceUse before, NonceUse use)
     {

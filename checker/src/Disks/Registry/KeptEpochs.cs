@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
 /// <summary>
-/// Checks that a sidecar's nonce epochs were not below those already used, before the suite replaced or repaired it. A
-/// lower epoch causes nonce reuse or a failed start, and the repair hides it from later captures.
+/// Checks that the sidecars which the suite replaced or repaired had no nonce epoch below one already used. Such an
+/// epoch causes nonce reuse or a failed start, but later disk captures no longer show it.
 /// </summary>
 internal static class KeptEpochs
 {

@@ -17,7 +17,10 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     /// <summary>The keys under which the suite registered writers in epoch 0 before those keys existed.</summary>
     public HashSet<uint> AnnouncedKeys { get; init; } = [];
 
-    /// <summary>Whether the suite may itself have put an epoch 0 into the log, which the nodes then refused.</summary>
+    /// <summary>
+    /// Whether the suite itself may have put a writer registration with the stale epoch 0 into the log, which the nodes
+    /// then refused.
+    /// </summary>
     public bool HasRefusedStaleCall { get; init; }
 
     /// <summary>Checks that each registry row has consistent node ids, ordered epochs and an existing key.</summary>

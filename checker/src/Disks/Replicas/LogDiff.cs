@@ -69,8 +69,8 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     private static bool Matches(LogicalRow meaning, LoggedRow logged) => meaning.Tombstone ? logged.Plaintext is null : meaning.Plaintext == logged.Plaintext;
 
     /// <summary>
-    /// Whether the entry's row has a later version than the entry names. A node raises a version that an earlier entry has
-    /// used, and that entry may be one that no log holds any more.
+    /// Checks whether a row is stored with a later timestamp than its log entry gives. A node raises a timestamp that
+    /// an earlier entry already used, and the earlier entry may have been compacted away.
     /// </summary>
     private bool WasRaised(ReplicaState state, LoggedRow logged) => logged.MayRise && state.Read().Any(row =>
         row.Kind == RowKind.Version && row.CommitTimestamp > logged.Commit && RowDigest.Of(row.UserKey.Span) == logged.UserKey

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Finds the lock and intent rows written by PREPARE entries, the only versions that may be overwritten: their start
-/// timestamp can equal the timestamp at which the previous transaction deleted them.
+/// Finds the lock and intent rows that PREPARE entries write. Only these row versions may be overwritten, because a
+/// transaction can start at the very timestamp at which the previous one deleted its locks.
 /// </summary>
 internal sealed class LoggedLocks(RunRecord run, DiskKeys keys, CommittedLog committed)
 {

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Finds a store that has passed committed entries without writing their rows, although another replica wrote them.
-/// Stores at the same index are compared by <see cref="ReplicaDiff"/>; this covers one that only seems to be behind.
+/// Finds a store that skipped committed entries whose rows another replica wrote. Such a store merely seems to lag, so
+/// <see cref="ReplicaDiff"/>, which compares stores at the same index, misses it.
 /// </summary>
 internal sealed class SkippedEntries(
     RunRecord run, IReadOnlyList<ReplicaState> states, LogWrites writes, EntryClaims claims, AuditNotes notes)
@@ -106,8 +106,8 @@ internal sealed class SkippedEntries(
         .OfType<LoggedRow>();
 
     /// <summary>
-    /// Whether Pebble has written to a new log without applying any entry. A store that was copied before the Raft
-    /// log, or whose last writes are not flushed, ends among applied entries instead.
+    /// Checks whether Pebble's unflushed WALs hold writes but no applied Raft entry. This rules out a store that only
+    /// seems to lag because it was copied before the Raft log or its last writes were not flushed.
     /// </summary>
     private static bool IsIdleSinceReopening(DiskImage image)
     {

@@ -38,8 +38,8 @@ internal sealed class TermsOfLog
     public Dictionary<ulong, WalEntry> FirstEntries { get; } = [];
 
     /// <summary>
-    /// The hard states that advance the commit index to an older term's entry, written between two entries of their own
-    /// term. A leader must not write these.
+    /// The Raft hard states that advance the commit index to an entry of an older term, while entries of the current
+    /// term were being appended. A leader must never commit this way.
     /// </summary>
     public List<WalState> OlderCommits { get; } = [];
 
@@ -57,8 +57,8 @@ internal sealed class TermsOfLog
     }
 
     /// <summary>
-    /// Records a hard state's vote and any commit of an older term. Skips the first commit after a term's first entry,
-    /// which may date from the candidacy.
+    /// Records a hard state's vote, and whether it commits an entry of an older term. The first commit after a term's
+    /// first entry is ignored, because the node may have learned it before becoming leader.
     /// </summary>
     private void Take(WalState state)
     {

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Finds the history prefix whose acknowledged writes a captured store must contain. If the store applied every
-/// proposal in a majority of logs, that is everything before the capture. Applies only after faults are healed.
+/// Finds the point in the history up to which a captured store must contain every acknowledged write. That point is the
+/// capture itself if all faults were healed and the store applied every proposal in a majority of the logs.
 /// </summary>
 internal sealed class AcknowledgedPrefix(RunRecord run, DiskKeys? keys = null)
 {

@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 /// <summary>Decompresses row values that were Snappy-compressed before encryption (spec §2.3).</summary>
 internal static class CompressedBody
 {
-    /// <summary>The maximum decompressed size of a value, in bytes.</summary>
     private const int MaximumPlain = 64 << 20;
 
     /// <summary>

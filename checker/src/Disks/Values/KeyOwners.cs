@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Finds the Raft group of each client key from the rows on all disks. A key stays in its group, also when its range is
-/// split, so no knowledge of the routing is needed. Only entries that are not decoded can move it.
+/// Finds the Raft group of each client key from the rows on all disks. Routing can be ignored, because even a range
+/// split leaves a key in its group. Only a log entry that the suite cannot decode could move a key.
 /// </summary>
 internal sealed class KeyOwners(RaftGroups groups, KeyRing ring, WrittenValues written)
 {

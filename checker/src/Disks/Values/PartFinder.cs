@@ -46,7 +46,6 @@ internal sealed class PartFinder
         _index = new Lazy<NeedleIndex>(() => new NeedleIndex(NeedleChooser.Choose([.. _values.Select(value => value.Bytes)])));
     }
 
-    /// <summary>The values that are searched for.</summary>
     public IReadOnlyList<WrittenValue> Values => _values;
 
     /// <summary>Returns the key's prefix before its first digit, which identifies the workload.</summary>

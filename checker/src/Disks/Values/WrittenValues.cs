@@ -78,7 +78,7 @@ internal sealed class WrittenValues
     /// <summary>The invocation that wrote a value.</summary>
     public ImmutableArray<long> OperationsOf(Canary canary) => OperationsOf(Find(canary.Key, canary.Value.Span));
 
-    /// <summary>The invocation that wrote a value, if that is known.</summary>
+    /// <summary>Returns the history index of the invocation that wrote a value; empty if unknown.</summary>
     public static ImmutableArray<long> OperationsOf(WrittenValue? value) => value?.Invoked is { } operation ? [operation] : [];
 
     /// <summary>The last invocations that wrote a key.</summary>

@@ -27,7 +27,6 @@ internal static class DiskWalk
         return areFound && areRead;
     }
 
-    /// <summary>Visits every entry of the Raft log.</summary>
     /// <returns>The fully read log.</returns>
     public static WalLog Entries(DiskImage image, AuditNotes notes, Action<WalEntry> visit) => Entries(image, notes, (_, entry) => visit(entry));
 

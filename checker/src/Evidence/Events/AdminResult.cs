@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>How an admin call ended.</summary>
 public enum AdminResult
 {
     Accepted,

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A stopped node's epochs under each key, before it ran with a repaired sidecar.</summary>
+/// <summary>
+/// Records a stopped node's nonce epoch for each data key, before the node restarts with a repaired sidecar.
+/// </summary>
 /// <param name="Sidecar">Those in the last sidecar that the node wrote itself.</param>
 /// <param name="Registered">Those in the leader's writer registry.</param>
 [EventType(Note)]

@@ -9,7 +9,6 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 [EventType("key-operation-captured")]
 public sealed record KeyOperationCaptured(KeyPromise Promise, string Label, double Seconds) : EventData
 {
-    /// <summary>The key that was retired.</summary>
     public uint? Key { get; init; }
 
     public override string Describe() => $"its result is in the capture {Label}";

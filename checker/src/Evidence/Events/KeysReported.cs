@@ -12,7 +12,7 @@ public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveR
     /// <summary>The node's applied index before the request.</summary>
     public ulong From { get; init; }
 
-    /// <summary>The node's last log index after the reply, or any later index.</summary>
+    /// <summary>An upper bound on the node's last log index at the time of its reply.</summary>
     public ulong Until { get; init; }
 
     public bool? StorageEnvelope { get; init; }

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>How a node reacted to a probe.</summary>
 public enum ProbeResult
 {
     /// <summary>The probed situation did not arise, or no relevant response came.</summary>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A leader's commit index, and the ends of the voters' logs as they were read after it.</summary>
+/// <summary>Records a leader's commit index and, sampled afterwards, the last log index of each voter.</summary>
 [EventType("quorum-observed")]
 public sealed record QuorumObserved(ulong Committed, ImmutableArray<ulong> Logged) : EventData
 {

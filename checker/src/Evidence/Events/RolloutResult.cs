@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>How a rollout step ended.</summary>
 public enum RolloutResult
 {
     Done,

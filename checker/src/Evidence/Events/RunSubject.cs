@@ -68,7 +68,10 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool CarriesLists { get; init; }
 
-    /// <summary>The paths of <c>--allow-program</c>. They are never stored, so no stored run can allow one.</summary>
+    /// <summary>
+    /// The program paths given with <c>--allow-program</c>. They are never saved, so that a saved run cannot authorize
+    /// running a program.
+    /// </summary>
     internal ImmutableArray<string> Programs { get; init; } = [];
 
     /// <summary>All values of <c>--known-issues</c>.</summary>

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>The result of setting up one workload.</summary>
 /// <param name="Reason">Why it is not ready, for a person.</param>
 public sealed record SetupResult(SetupStatus Status, string? Reason = null)
 {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>How the setup of a workload ended.</summary>
 public enum SetupStatus
 {
     Ready,

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>How the start of a node ended.</summary>
 public enum StartResult
 {
     /// <summary>The node opened its ports.</summary>

@@ -45,8 +45,8 @@ public sealed record DroppedWritesExplanation : IssueExplanation
     });
 
     /// <summary>
-    /// Attributes lost, duplicated and failed-but-stored values to the issue, if their transaction was mixed with
-    /// another of the same identity.
+    /// Attributes lost, duplicated and failed-but-stored values to the known issue, if their transaction shared its
+    /// primary key and start timestamp with another.
     /// </summary>
     private static void ExcuseMixedValues(ExplanationContext context, Corrections corrections)
     {

@@ -119,8 +119,8 @@ internal sealed partial class NodeWithoutKeys(
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");
 
     /// <summary>
-    /// Returns the key changes that a captured sidecar lacks, provided that one predates the trigger's end. Lacking
-    /// only later ones is a different bug.
+    /// Returns the key changes missing from a captured sidecar. Returns none if all of them began after the triggering
+    /// event ended, since that is a different bug.
     /// </summary>
     private static MissedChanges Inspect(RunEvidence evidence, DiskImage image, TriggerWindow window)
     {

@@ -19,7 +19,9 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal sealed record ReplayedBootstrapExplanation : IssueExplanation
 {
-    /// <summary>The signatures with which a node refuses an epoch that it has already registered.</summary>
+    /// <summary>
+    /// The signatures of the errors with which a node refuses to start because its nonce epoch is already registered.
+    /// </summary>
     public ImmutableArray<string> Refusal { get; init; } = [];
 
     internal override ExplanationStage Stage => ExplanationStage.Excuse;

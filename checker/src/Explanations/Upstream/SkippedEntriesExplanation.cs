@@ -74,8 +74,8 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// Finds which of the exposed requests each node skipped and attributes the consequences to the issue. Returns the
-    /// number of exposures.
+    /// Finds which of the requests at risk each node really skipped, and attributes the consequences to the known
+    /// issue. Returns the length of <c>exposed</c>.
     /// </summary>
     private static int Explain(
         ExplanationContext context, Corrections corrections, List<(string Node, List<LoggedRequest> Requests)> exposed)

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>The byte ranges of a file that its format accounts for.</summary>
+/// <summary>The byte ranges of a file that hold valid content or expected leftovers.</summary>
 internal sealed class FileAccount
 {
     /// <summary>The ranges that parse as valid content.</summary>

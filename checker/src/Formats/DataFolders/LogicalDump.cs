@@ -24,7 +24,7 @@ internal sealed partial record LogicalDump(string Root, IReadOnlyDictionary<stri
         matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Layout { get; }
 
-    /// <summary>The root of the dump that a file's path reveals, or null.</summary>
+    /// <summary>Returns the root folder of the dump that contains the file, judging by its path, or null.</summary>
     public static string? RootOf(DiskFile file) =>
         Layout.Match(file.Path) is { Success: true } match ? file.Path[..match.Index] : null;
 

@@ -18,7 +18,6 @@ public static class PebbleEnvelopes
     /// </summary>
     private const int SearchDistance = 1 << 20;
 
-    /// <summary>Whether a file is a log or a table of Pebble.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsPebbleFile(DiskFile file) => RowSources.IsPebbleLog(file) || TableFile.IsTable(file);
 

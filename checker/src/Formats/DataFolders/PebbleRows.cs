@@ -45,8 +45,8 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
     }
 
     /// <summary>
-    /// Returns each recorded applied index with the first sequence number written with or after it. In a WAL, that is
-    /// the start of its batch.
+    /// Returns each recorded Raft applied index with the first Pebble sequence number written together with it or
+    /// later. In a WAL, this is the first number of the same batch.
     /// </summary>
     public IEnumerable<(ulong Sequence, ulong Index)> Applied()
     {

@@ -21,7 +21,6 @@ public enum Place
     /// <summary>A core or heap dump of a process.</summary>
     Dump,
 
-    /// <summary>The name of a file.</summary>
     FileName,
 
     /// <summary>Anything else: temporary files, backups, deleted but open files.</summary>

@@ -52,7 +52,6 @@ internal static class RowSources
         return SqlitePages.IsDatabase(file) ? [new SqliteRows(image, file, SqliteWalOf(image, file))] : [];
     }
 
-    /// <summary>The write-ahead log that belongs to a database.</summary>
     public static DiskFile? SqliteWalOf(DiskImage image, DiskFile database) =>
         image.Files.FirstOrDefault(other => other.Path == database.Path + WalSuffix);
 

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>The <see cref="UnfinishedTable.CandidateRows"/> of a table that begins at an offset of a file.</summary>
+/// <summary>
+/// The rows recovered by <see cref="UnfinishedTable.CandidateRows"/> from an incomplete SSTable at offset <c>start</c>
+/// of a file.
+/// </summary>
 internal sealed class UnfinishedTableRows(DiskImage image, DiskFile file, DiskFile table, long start)
     : RowSource(image, file)
 {

@@ -29,7 +29,7 @@ internal struct DecodedEntry
     public Unlisted? SkippedField { get; private set; }
 
     /// <summary>
-    /// The project's inventory entry that describes an undecoded part, preferring one that writes rows.
+    /// The user's format inventory entry for a part that was not decoded. One that declares row writes is preferred.
     /// </summary>
     public InventoryLine? Claim { get; private set; }
 

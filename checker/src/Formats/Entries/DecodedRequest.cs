@@ -10,7 +10,9 @@ internal sealed record DecodedRequest(
 {
     public const ulong OnePhase = 0, Prepare = 1, Abort = 3;
 
-    /// <summary>Whether it holds commands that each replica runs, as the reference node logs them.</summary>
+    /// <summary>
+    /// Whether the request holds commands for each replica to execute, which is the reference node's log format.
+    /// </summary>
     public bool HasCommands { get; init; }
 
     /// <summary>The transaction metadata; null for a non-transactional request.</summary>

@@ -2,6 +2,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
-/// <summary>A writer that an entry of the log registers (spec §6).</summary>
+/// <summary>A Raft log record that registers a node's nonce epoch under a data key (spec §6).</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Registration(uint KeyId, ulong FullNode, ushort Epoch);

@@ -16,10 +16,12 @@ internal readonly record struct TransactionMeta(ulong Commit, ulong Previous, Re
     private const byte HasCommit = 2;
     private const byte HasPrevious = 4;
 
-    /// <summary>The key of the mutation. No row is stored under it.</summary>
+    /// <summary>
+    /// The reserved key of the mutation that carries transaction metadata. No row is stored under it.
+    /// </summary>
     public static ReadOnlySpan<byte> Key => "!txn|meta|"u8;
 
-    /// <summary>The version, or the flags, of a value if they are not known here.</summary>
+    /// <summary>Describes an unknown version or unknown flags in transaction metadata, or returns null.</summary>
     public static Unlisted? FindUnlisted(ReadOnlySpan<byte> value) => value switch
     {
         [> 0 and var version, ..] when Versions.Find(Versions.Transaction, version) is null =>

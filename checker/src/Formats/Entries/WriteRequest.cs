@@ -13,7 +13,9 @@ namespace Elastickv.Jepsen.Checker.Formats.Entries;
 /// <param name="Reads">Keys that must not have changed since <paramref name="Start"/>, or it writes nothing.</param>
 internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<RequestedRow> Rows, ImmutableArray<ReadOnlyMemory<byte>> Reads)
 {
-    /// <summary>Whether <see cref="Commit"/> is raised above the last version of the store when it is applied.</summary>
+    /// <summary>
+    /// Whether applying the request may raise <see cref="Commit"/> above the store's latest commit timestamp.
+    /// </summary>
     public bool MayRise { get; private init; }
 
     /// <summary>

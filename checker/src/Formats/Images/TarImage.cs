@@ -21,7 +21,6 @@ public sealed class TarImage : IDisposable
     {
     }
 
-    /// <summary>Every regular file of the archive, by its path inside it.</summary>
     public ImmutableArray<DiskFile> Files => [.. _files];
 
     /// <inheritdoc cref="DiskImage.Beside"/>

@@ -25,7 +25,7 @@ internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
 
     public string? Is { get; init; }
 
-    /// <summary>The prefixes under which an entry may write or remove rows.</summary>
+    /// <summary>The key prefixes of the rows that the described Raft log entry may write or delete.</summary>
     public ImmutableArray<string>? Writes { get; init; }
 
     public int? MaxBytes { get; init; }

@@ -17,7 +17,7 @@ internal sealed record RowLayout(
 
     public byte[] Bytes { get; } = Encoding.Latin1.GetBytes(Prefix);
 
-    /// <summary>The type of Redis collection, or the service; otherwise empty.</summary>
+    /// <summary>The Redis collection type or the service that the rows belong to; otherwise empty.</summary>
     public string Type => Model.Type;
 
     /// <summary>The built-in prefix that this layout is an alias of, or else its own prefix.</summary>

@@ -25,7 +25,10 @@ internal static class BlockCompression
         _ => null,
     };
 
-    /// <summary>Completes "it is compressed …" for a block that <see cref="Decompress"/> refused.</summary>
+    /// <summary>
+    /// Describes why <see cref="Decompress"/> rejected a block, as a phrase such as "with zlib, which is not
+    /// supported".
+    /// </summary>
     public static string Describe(byte type) => type switch
     {
         Snappy => "with Snappy, but does not decompress",

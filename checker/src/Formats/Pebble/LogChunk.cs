@@ -21,10 +21,8 @@ internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int
     private const byte LastSync = 12;
     private const int PartsOfAForm = 4;
 
-    /// <summary>Whether a record begins here.</summary>
     public bool Begins => Part is LogChunkPart.Full or LogChunkPart.First;
 
-    /// <summary>Whether a record ends here.</summary>
     public bool Ends => Part is LogChunkPart.Full or LogChunkPart.Last;
 
     /// <summary>

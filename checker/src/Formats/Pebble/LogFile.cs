@@ -86,7 +86,6 @@ internal sealed class LogFile(DiskFile file)
         }
     }
 
-    /// <summary>The operations of all batches.</summary>
     public IEnumerable<PebbleOperation> Operations() => Batches().SelectMany(batch => batch);
 
     /// <summary>Enumerates the atomic write batches. The returned list is reused for each batch.</summary>

@@ -39,7 +39,9 @@ internal static class OlderLog
         }
     }
 
-    /// <summary>The size of the chunk or older end mark at the beginning of a span, or 0.</summary>
+    /// <summary>
+    /// Returns the size of the chunk, or of an older log's EOF trailer, at the start of the bytes; otherwise 0.
+    /// </summary>
     private static int SizeAt(ReadOnlySpan<byte> bytes, ulong? ownNumber)
     {
         if (LogChunk.TryParse(bytes, out var chunk))

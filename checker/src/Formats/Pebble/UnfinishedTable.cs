@@ -33,8 +33,8 @@ internal static class UnfinishedTable
     }
 
     /// <summary>
-    /// Returns each entry of the row blocks both with and without a value prefix byte, since only the missing footer
-    /// could decide that. The caller must authenticate them.
+    /// Returns each row twice, with and without its value's first byte, because only the missing footer tells whether
+    /// values have a prefix byte. The caller must authenticate each candidate.
     /// </summary>
     public static IEnumerable<StoredRow> CandidateRows(DiskFile file, long start)
     {

@@ -24,7 +24,6 @@ internal sealed class ValueBlocks
 
     private ValueBlocks(BlockHandle index, BlockHandle[] handles, Func<BlockHandle, string, TableBlock?> read) => (Index, _handles, _read) = (index, handles, read);
 
-    /// <summary>The location of the value block index.</summary>
     public BlockHandle Index { get; }
 
     /// <summary>The locations of the value blocks, by block number.</summary>

@@ -12,7 +12,8 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     private const int TimestampSize = 8;
 
     /// <summary>
-    /// The lowest first byte of an inverted timestamp. Unversioned internal keys have no such byte there.
+    /// The lowest possible first byte of the inverted timestamp that ends a versioned key. Unversioned internal keys
+    /// have a lower byte at that position.
     /// </summary>
     private const byte FirstOfTimestamp = 0xF0;
 

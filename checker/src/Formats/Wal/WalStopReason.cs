@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
-/// <summary>Why reading of a segment ended.</summary>
 public enum WalStopReason
 {
     /// <summary>The file ends after a whole record.</summary>

@@ -33,7 +33,10 @@ internal static class ClojureForms
         return at;
     }
 
-    /// <summary>How many forms a token takes: one after a tag or a quote, two after <c>^</c> or <c>#_</c>.</summary>
+    /// <summary>
+    /// Returns how many following forms belong to a prefix token: one for a tag or quote, two for <c>^</c> or
+    /// <c>#_</c>.
+    /// </summary>
     private static int FormsAfter(ReadOnlySpan<byte> token, ReadOnlySpan<byte> rest) => token switch
     {
         [(byte)'^'] or [(byte)'#', (byte)'_'] => 2,

@@ -39,7 +39,6 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         return End;
     }
 
-    /// <summary>Advances past the current byte.</summary>
     public void Take() => _at++;
 
     /// <exception cref="FormatException">The text is not valid EDN.</exception>

@@ -15,14 +15,14 @@ internal sealed class Disturbances
     private const long Second = 1_000_000_000;
 
     /// <summary>
-    /// The time allowed for an election, which is the greater of this minimum and this multiple of the measured
-    /// election time.
+    /// The time allowed for an election: <c>MeasuredElections</c> times the measured election time, but at least
+    /// <c>MinElectionTime</c>.
     /// </summary>
     private const long MinElectionTime = 10 * Second, MeasuredElections = 3;
 
     /// <summary>
-    /// The divisor of the run's duration that gives the total time allowed for elections without a fault. At least one
-    /// election time is allowed.
+    /// Limits elections that no fault caused to a tenth of the run's duration, or to the time allowed for one election
+    /// if that is longer.
     /// </summary>
     private const int UnprovokedParts = 10;
 

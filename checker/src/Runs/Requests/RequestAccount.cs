@@ -56,7 +56,9 @@ internal sealed class RequestAccount
 
     public List<AccountEntry> Entries { get; }
 
-    /// <summary>The failures that have no reason, except a few timeouts of nodes at their capacity.</summary>
+    /// <summary>
+    /// The failures with no known cause. Timeouts while the nodes saturated the CPUs are excluded if they are few.
+    /// </summary>
     public List<AccountEntry> Unexplained { get; }
 
     /// <summary>The unexplained failures that persist or recur, grouped by error signature.</summary>
@@ -120,8 +122,8 @@ internal sealed class RequestAccount
     ];
 
     /// <summary>
-    /// Checks whether unexplained internal errors are persistent when counted with the identical errors that known
-    /// issues cover. A partial explanation must not push the rest under the tolerance; up to two bursts are ignored.
+    /// Checks whether unexplained internal errors are persistent when counted together with identical errors attributed
+    /// to known issues, so that explaining some cannot hide the rest. Returns false for at most two unexplained bursts.
     /// </summary>
     private bool PersistsWithKnownIssues(List<AccountEntry> same) =>
         same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountBursts(same) > 2

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// Recognizes the errors of the store and the cipher, by their Go packages and their subjects. A kill, a partition or
-/// an election damages neither, so it is no reason for such an error.
+/// Recognizes storage and cipher errors by Go package names and keywords. Kills, partitions and elections damage
+/// neither component, so they never excuse these errors.
 /// </summary>
 internal static partial class StorageErrors
 {

@@ -14,7 +14,7 @@ internal static class Tolerance
     private const int OngoingFailures = 10, OngoingMoments = 3;
 
     /// <summary>
-    /// The number of failure bursts tolerated in any run, and the number of requests that allows one more.
+    /// The number of failure bursts tolerated: <c>IsolatedMoments</c>, plus one per <c>RequestsPerMoment</c> requests.
     /// </summary>
     private const int IsolatedMoments = 4, RequestsPerMoment = 10_000;
 

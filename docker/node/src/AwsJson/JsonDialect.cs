@@ -11,7 +11,9 @@ namespace Elastickv.Node.AwsJson;
 /// <param name="model">The namespace of the protocol's errors.</param>
 internal class JsonDialect(string model)
 {
-    /// <summary>The response of a follower whose leader map lacks the leader; null if the map is not needed.</summary>
+    /// <summary>
+    /// The response of a follower that has no address configured for the leader; null if this dialect needs none.
+    /// </summary>
     public virtual JsonReply? LeaderUnmapped => null;
 
     /// <summary>Builds the response to a successful request.</summary>

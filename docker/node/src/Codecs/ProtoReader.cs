@@ -9,7 +9,6 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
     private readonly int _length = message.Length;
     private ReadOnlySpan<byte> _rest = message;
 
-    /// <summary>The current field's number.</summary>
     public int Field { get; private set; }
 
     /// <summary>Whether the current field is length-delimited.</summary>

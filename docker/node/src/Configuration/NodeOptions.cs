@@ -64,7 +64,9 @@ public sealed record NodeOptions
     /// <summary>File of the KEK that is to replace the present one; empty if not given.</summary>
     public string KekNextFile { get; init; } = "";
 
-    /// <summary>Whether this node, if it comes to lead, gives each purpose a new key before it serves (spec §9).</summary>
+    /// <summary>
+    /// Whether this node, if it becomes leader, rotates the storage and raft keys before serving (spec §9).
+    /// </summary>
     public bool RotatesOnStartup { get; init; }
 
     /// <summary>Whether values are compressed before they are sealed.</summary>

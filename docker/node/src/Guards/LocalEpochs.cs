@@ -47,8 +47,8 @@ public static class LocalEpochs
     }
 
     /// <summary>
-    /// Requires each incremented epoch to exceed the registry's after replay. An epoch whose purpose was not in use at
-    /// startup may equal it, since nothing was sealed under it.
+    /// Requires each nonce epoch incremented at startup to exceed the registered epoch after replay. If storage or raft
+    /// keys were not in use at startup, their epoch may be equal, since nothing was encrypted under it.
     /// </summary>
     /// <param name="atStart">The sidecar as the replay found it.</param>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.LocalEpochRollback"/>.</exception>

@@ -5,7 +5,9 @@ using Elastickv.Node.StateMachine.Entries;
 
 namespace Elastickv.Node.Guards;
 
-/// <summary>Compares the sidecar with the cutover markers in the log, which no snapshot header may cover yet.</summary>
+/// <summary>
+/// Checks the sidecar against the cutover markers in the Raft log, which may be newer than any snapshot header.
+/// </summary>
 internal static class LoggedCutovers
 {
     /// <summary>

@@ -10,8 +10,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Guards;
 
 /// <summary>
-/// Compares the sidecar with the epochs that this node used in log entries that await replay. If the store is as old as
-/// the sidecar, only the log shows the rollback, and the replay would already seal rows with used nonces.
+/// Detects a rolled-back sidecar from the nonce epochs that this node used in unapplied log entries. If the store was
+/// rolled back too, only the log reveals this, and replay would reuse nonces.
 /// </summary>
 internal static class LoggedEpochs
 {

@@ -40,7 +40,8 @@ public static class SidecarLag
     }
 
     /// <summary>
-    /// Whether an entry changes the sidecar. An envelope that cannot be opened counts: its key may be what the sidecar misses.
+    /// Checks whether a log entry changes the sidecar. An undecryptable entry is assumed to, since a stale sidecar may
+    /// lack its key.
     /// </summary>
     public static bool IsRelevant(Entry entry, ulong cutover, Keystore keys)
     {

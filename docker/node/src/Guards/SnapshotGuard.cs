@@ -10,9 +10,9 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Guards;
 
 /// <summary>
-/// Validates a received snapshot before installation (H-03). Its raft cutover must match, and the sidecar must cover
-/// its last encryption entry, or else data would be misread. Registry keys are checked only if that index is absent,
-/// since retired keys may still have rows.
+/// Checks that a received snapshot will not be misread (H-03): the local sidecar must have the same raft cutover and
+/// include the snapshot's last key change. The writer registry's key ids, which may include retired keys, are checked
+/// only if the snapshot records no key change index.
 /// </summary>
 internal static class SnapshotGuard
 {

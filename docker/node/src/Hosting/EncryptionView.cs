@@ -22,8 +22,8 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
     public KekWrapper? Kek => cipher?.Kek;
 
     /// <summary>
-    /// Reads the sidecar. In the upstream profile, reports raft epoch 0 if that is in use, even if the file's is
-    /// higher.
+    /// Reads the sidecar. In the upstream profile, a process that uses raft epoch 0 reports 0 even if the file holds a
+    /// higher epoch.
     /// </summary>
     public Sidecar? ReadSidecar()
     {

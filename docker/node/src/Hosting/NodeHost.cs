@@ -137,7 +137,6 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>A task that faults with an <see cref="EngineStoppedException"/> when the node must halt.</summary>
     public Task Ended { get; private set; }
 
-    /// <summary>Starts a node.</summary>
     /// <param name="random">Seeded source of election timeouts.</param>
     /// <exception cref="Exception">The start is refused; the message says why. No listener is open.</exception>
     public static Task<NodeHost> StartAsync(NodeOptions options, NodeLog log, TimeProvider time, Random random) => StartAsync(options, log, time, random, NodeSeams.Correct);

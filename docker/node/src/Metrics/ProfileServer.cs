@@ -8,8 +8,8 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Node.Metrics;
 
 /// <summary>
-/// Serves the totals of Go's goroutine and heap profiles on <c>--pprofAddress</c>, as text and without stacks. .NET
-/// does not count suspended tasks, so those that wait for a timer or for a thread stand for goroutines.
+/// Serves Go-style goroutine and heap totals on <c>--pprofAddress</c>, as text without stacks. .NET does not count
+/// suspended tasks, so the goroutine total counts tasks waiting for a timer or thread.
 /// </summary>
 internal sealed class ProfileServer(string token)
 {

@@ -9,7 +9,6 @@ public partial class RaftCore
     /// <summary>The index of this leader's latest membership change, or else of its first entry.</summary>
     private ulong _lastConfChange;
 
-    /// <summary>Appends a membership change to the leader's log.</summary>
     public ProposalResult ProposeConfChange(ConfChange change)
     {
         var data = change.Encode();

@@ -8,7 +8,6 @@ public partial class RaftCore
 
     private int _transferElapsed;
 
-    /// <summary>Whether a leadership transfer is in progress.</summary>
     public bool IsTransferring => _transferTarget != 0;
 
     /// <summary>

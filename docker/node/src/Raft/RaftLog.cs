@@ -167,7 +167,6 @@ internal sealed class RaftLog
         PendingSnapshot = snapshot;
     }
 
-    /// <summary>Records that the host has installed a received snapshot.</summary>
     public void SnapshotInstalled(SnapshotMetadata snapshot)
     {
         Snapshot = snapshot;

@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>The immediate result of a ReadIndex request.</summary>
 public enum ReadOutcome
 {
     /// <summary>

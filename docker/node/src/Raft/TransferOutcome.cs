@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>The result of a leadership transfer request.</summary>
 public enum TransferOutcome
 {
     /// <summary>The transfer has begun, and runs while <see cref="RaftCore.IsTransferring"/> is true.</summary>

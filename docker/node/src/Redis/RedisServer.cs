@@ -70,7 +70,6 @@ public sealed class RedisServer : IAsyncDisposable
     /// <summary>The command router, shared with this node's other front ends.</summary>
     internal CommandRouter Router => _services.Router;
 
-    /// <summary>Opens the listener.</summary>
     /// <exception cref="FormatException">The address is malformed.</exception>
     /// <exception cref="SocketException">The port is taken or not permitted.</exception>
     public void Start()

@@ -8,6 +8,5 @@ namespace Elastickv.Node.Seams;
 /// <param name="Cipher">Null if encryption is disabled.</param>
 internal sealed record LoopContext(RaftCore Core, RowStore Rows, NodeCipher? Cipher)
 {
-    /// <summary>The group's data directory.</summary>
     public string Directory { get; init; } = "";
 }

@@ -47,7 +47,7 @@ internal sealed record NodeSeams
     /// <summary>Whether a node registers under a new key at once, and not at its next poll.</summary>
     public bool RegistersAtOnce { get; init; } = true;
 
-    /// <summary>The registrations that the node attempts.</summary>
+    /// <summary>Selects the writer registrations that the node attempts; by default, all missing ones.</summary>
     public RegistrationChoice Registrations { get; init; } = (cipher, _, _) => cipher.MissingRegistrations();
 
     /// <summary>How long the process lives on with closed ports after its engine has failed with an error.</summary>
@@ -87,10 +87,8 @@ internal sealed record NodeSeams
     /// <summary>Creates the barrier that keeps cleartext proposals from following the raft cutover.</summary>
     public Func<QuiescenceBarrier> Barrier { get; init; } = () => new QuiescenceBarrier();
 
-    /// <summary>The write-ahead log's options.</summary>
     public WalOptions Log { get; init; } = new();
 
-    /// <summary>Opens the sidecar file at a path.</summary>
     public Func<string, SidecarFile> Sidecar { get; init; } = path => new SidecarFile(path);
 
     /// <summary>Refuses a sidecar that lacks an applied entry.</summary>
@@ -113,7 +111,6 @@ internal sealed record NodeSeams
     /// <summary>Reads the cursor from which re-encryption under a key resumes.</summary>
     public Func<IRowReader, uint, RewriteCursor> RewriteFrom { get; init; } = RewriteCursor.Read;
 
-    /// <summary>Opens the row store in a directory.</summary>
     public Func<string, RowStore> OpenRows { get; init; } = RowStore.Open;
 
     /// <summary>Wraps the Raft group used for writes forwarded by other nodes.</summary>
@@ -144,13 +141,13 @@ internal sealed record NodeSeams
     public Func<Func<string, string, string, KekWrapper?>, NodeOptions, KekWrapper?> Kek { get; init; } =
         (load, options) => load(options.KekFile, options.KekUri, options.KekNextFile);
 
-    /// <summary>Writes or checks the engine marker in a data directory, given the function that does so.</summary>
+    /// <summary>Wraps the function that writes or verifies a data directory's <c>raft-engine</c> marker file.</summary>
     public Action<string, Action<string>> MarkEngine { get; init; } = (directory, ensure) => ensure(directory);
 
     /// <summary>Selects a group's value sealer. All groups share the node's keys and nonces.</summary>
     public Func<NodeOptions, NodeCipher, IValueSealer> GroupValues { get; init; } = (_, cipher) => cipher.Values;
 
-    /// <summary>Passes the peers' messages to a group other than the default one.</summary>
+    /// <summary>Wraps the receiver of peer messages for a non-default Raft group.</summary>
     public Func<KeyGate, IPeerReceiver, IPeerReceiver> GroupMessages { get; init; } =
         (keys, group) => keys.Guard(group);
 
@@ -167,6 +164,6 @@ internal sealed record NodeSeams
     public Func<LocalGroups, byte[], Func<Task<byte[]?>>, Task<byte[]?>> RawRead { get; init; } =
         (_, _, askLeader) => askLeader();
 
-    /// <summary>Turns a RawKV write that a follower has forwarded into the answer for its client.</summary>
+    /// <summary>Wraps the result of a RawKV write that a follower forwarded to the leader.</summary>
     public Func<Task<bool>, Task<bool>> RawForward { get; init; } = forward => forward;
 }

@@ -14,7 +14,7 @@ internal sealed record StartSteps
     /// <summary>Whether an initial member bootstraps its group even if an empty WAL exists.</summary>
     public bool FoundsOnEmptyLog { get; init; } = true;
 
-    /// <summary>A guard on the folder of the store, before that is opened.</summary>
+    /// <summary>A hook with which a defect can refuse startup before the store directory is opened.</summary>
     public Action<string, NodeOptions> CheckStore { get; init; } = (_, _) => { };
 
     /// <summary>Repairs the store directory after an interrupted snapshot install.</summary>
@@ -23,22 +23,26 @@ internal sealed record StartSteps
     /// <summary>Restores a store that lags the newest snapshot.</summary>
     public Action<FsmSnapshot, RowStore> RestoreRows { get; init; } = FsmSnapshotReader.Restore;
 
-    /// <summary>A further guard on the writer registry.</summary>
+    /// <summary>A hook with which a defect can refuse startup based on the writer registry.</summary>
     public Action<StartState> CheckRegistry { get; init; } = _ => { };
 
     /// <summary>Whether the raised epochs are written before the remaining guards have run.</summary>
     public bool RaisesEpochsEarly { get; init; }
 
-    /// <summary>A further guard on the entries after the newest snapshot.</summary>
+    /// <summary>
+    /// A hook with which a defect can refuse startup based on the log entries after the newest snapshot.
+    /// </summary>
     public Action<StartState> CheckReplay { get; init; } = _ => { };
 
-    /// <summary>A further guard on the entries after the sidecar's index.</summary>
+    /// <summary>
+    /// A hook with which a defect can refuse startup based on the log entries after the sidecar's applied index.
+    /// </summary>
     public Action<StartState> CheckGap { get; init; } = _ => { };
 
-    /// <summary>Whether a missing sidecar is compared with the store, as an empty one.</summary>
+    /// <summary>Whether the stale-sidecar check also runs for a missing sidecar, treating it as empty.</summary>
     public bool ChecksMissingSidecar { get; init; } = true;
 
-    /// <summary>Whether a sidecar with index 0 is compared with the store.</summary>
+    /// <summary>Whether the stale-sidecar check also runs for a sidecar whose applied index is 0.</summary>
     public bool ChecksIndexZero { get; init; } = true;
 
     /// <summary>Reads the header of the newest snapshot, before store and log are opened.</summary>

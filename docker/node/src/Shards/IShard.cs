@@ -18,7 +18,7 @@ internal interface IShard
     /// <exception cref="NotLeaderException">The leader is unknown or did not answer.</exception>
     Task FenceAsync(CancellationToken cancellationToken);
 
-    /// <summary>Replicates a step and returns whether it succeeded.</summary>
+    /// <summary>Replicates a transaction step, such as a prepare or commit, and returns whether it succeeded.</summary>
     /// <inheritdoc cref="FenceAsync"/>
     Task<bool> ProposeAsync(ShardStep step, CancellationToken cancellationToken);
 }

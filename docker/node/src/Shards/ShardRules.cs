@@ -28,7 +28,9 @@ internal static class ShardRules
     public static PreparedParts Prepared(IStoreReader store) =>
         PreparedParts.Parser.ParseFrom(store.Get(PreparedKey, 0) ?? []);
 
-    /// <summary>Whether nothing that a part has read has changed, and none of its rows is locked.</summary>
+    /// <summary>
+    /// Checks that the rows a transaction read in this group are unchanged, and that none of its rows is locked.
+    /// </summary>
     public static bool IsValid(ShardPart part, IStoreReader store, IRowReader rows) =>
         IsValidIgnoringLocks(part, store, rows) && RowLocks.Find(part, store, rows) is null;
 

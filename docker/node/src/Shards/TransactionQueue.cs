@@ -3,8 +3,8 @@ using Elastickv.Node.Replicated;
 namespace Elastickv.Node.Shards;
 
 /// <summary>
-/// Lets the conflicting transactions of one coordinator run in the order of their arrival. It only saves retries: each
-/// group validates for itself. Safe to use from any thread.
+/// Runs one coordinator's conflicting transactions in arrival order. This only reduces retries, since each Raft group
+/// still checks for conflicts. Thread-safe.
 /// </summary>
 internal sealed class TransactionQueue
 {

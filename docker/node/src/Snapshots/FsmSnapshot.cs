@@ -11,6 +11,5 @@ public sealed record FsmSnapshot(string Path, SnapshotHeader Header, ulong LastC
     /// <summary>Begins the store part: <c>"EKVPBBL1" ‖ LE8 lastCommitTS ‖ (LE8 klen ‖ key ‖ LE8 vlen ‖ value)*</c>.</summary>
     internal static ReadOnlySpan<byte> StoreMagic => "EKVPBBL1"u8;
 
-    /// <summary>File name of the snapshot at an index.</summary>
     public static string FileName(ulong index) => string.Create(CultureInfo.InvariantCulture, $"{index:x16}.fsm");
 }

@@ -10,7 +10,7 @@ internal static class BatchOperations
 {
     private const int MostEntries = 10;
 
-    /// <summary>The batch form of an operation.</summary>
+    /// <summary>Turns the handler of a single-message operation into the handler of its batch version.</summary>
     public static Func<RequestMembers, Operation> Of(Func<RequestMembers, Operation> single) => body =>
     {
         string queue = QueueOperations.Queue(body);

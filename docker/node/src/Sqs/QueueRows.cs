@@ -40,7 +40,6 @@ internal static class QueueRows
         return view.Scan(Messages(queue)).Select(row => (NumberOf(row.Key), Json.Parse(row.Value), flights.TryGetValue(NumberOf(row.Key), out Flight flight) ? flight : (Flight?)null));
     }
 
-    /// <summary>Removes every message of a queue.</summary>
     public static void Clear(WriteView view, string queue)
     {
         foreach ((byte[] row, _) in view.Read.Scan(Messages(queue)).Concat(view.Read.Scan(Flights(queue))).ToList())

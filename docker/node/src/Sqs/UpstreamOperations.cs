@@ -152,7 +152,10 @@ internal static class UpstreamOperations
         };
     }
 
-    /// <summary>Hides a message and counts the delivery. Like the real node, this writes the message anew.</summary>
+    /// <summary>
+    /// Marks a message as in flight, increments its receive count and returns it. Rewrites the stored message, as
+    /// elastickv does.
+    /// </summary>
     private static JsonObject Deliver(
         WriteView view, string queue, ulong number, JsonObject message, Flight flight, bool withLabels)
     {

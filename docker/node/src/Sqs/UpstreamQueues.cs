@@ -44,7 +44,10 @@ internal static class UpstreamQueues
             ? AwsException.Invalid("the partitions of a queue cannot be changed")
             : SqsErrors.Unsupported("changes of attributes"));
 
-    /// <summary>Ranks message groups by their partitions. Each receive begins with the next partition.</summary>
+    /// <summary>
+    /// Advances the queue's round-robin partition cursor, and returns a function that ranks message groups by
+    /// partition, starting at the cursor.
+    /// </summary>
     public static Func<string, ulong> RotatePartitions(WriteView view, string queue, JsonObject attributes)
     {
         var partitions = (ulong)QueueAttributes.CountPartitions(attributes);

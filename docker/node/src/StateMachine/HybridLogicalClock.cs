@@ -8,7 +8,9 @@ public sealed class HybridLogicalClock(TimeProvider time) : ITimestampSource
 {
     public const int CounterBits = 16;
 
-    /// <summary>How far ahead of its own clock a leader sets the ceiling that it replicates (opcode 0x02).</summary>
+    /// <summary>
+    /// How far ahead of its own clock a leader sets the replicated upper bound on timestamps (opcode 0x02).
+    /// </summary>
     public static readonly TimeSpan Lease = TimeSpan.FromSeconds(3);
 
     private ulong _last;
@@ -46,7 +48,7 @@ public sealed class HybridLogicalClock(TimeProvider time) : ITimestampSource
             Observe((ulong)setAt << CounterBits);
     }
 
-    /// <summary>The ceiling a leader replicates now, in milliseconds since the Unix epoch.</summary>
+    /// <summary>Returns the upper bound on timestamps for a leader to replicate now, in Unix milliseconds.</summary>
     public long Ceiling() => (long)(Next() >> CounterBits) + (long)Lease.TotalMilliseconds;
 
     private ulong Wall => (ulong)time.GetUtcNow().ToUnixTimeMilliseconds() << CounterBits;

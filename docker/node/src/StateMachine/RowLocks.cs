@@ -5,7 +5,10 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.StateMachine;
 
-/// <summary>The locks of <see cref="RowTransactions"/>. Each holds its PREPARE, reduced to the locked row.</summary>
+/// <summary>
+/// The row locks of <see cref="RowTransactions"/>. A lock's value is the PREPARE request, without the mutations of
+/// other rows.
+/// </summary>
 internal static class RowLocks
 {
     public static byte[] KeyOf(ReadOnlySpan<byte> row) => [.. "!txn|lock|"u8, .. row];

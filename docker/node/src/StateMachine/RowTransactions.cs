@@ -7,8 +7,8 @@ using Step = Elastickv.Node.Replicated.RowRequest.Types.Step;
 namespace Elastickv.Node.StateMachine;
 
 /// <summary>
-/// Applies transactions that carry finished rows and their own timestamps, as upstream's do. Only defects propose them,
-/// but every node applies them, so that a cluster can mix nodes with and without those defects.
+/// Applies upstream-style transactions, which carry precomputed rows and their own timestamps. Only planted defects
+/// propose them, but every node applies them, so a cluster can mix nodes with and without those defects.
 /// </summary>
 internal sealed class RowTransactions(MvccStore store, RowBatch batch)
 {
@@ -60,8 +60,8 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
     }
 
     /// <summary>
-    /// Checks whether a transaction already ran. As upstream, any version at its current or previous commit timestamp
-    /// counts.
+    /// Guesses, as upstream does, that a transaction already ran if all its rows have a version at <c>meta.Commit</c>,
+    /// or its primary row has one at <c>meta.Previous</c>.
     /// </summary>
     private bool SeemsDone(List<RowMutation> rows, RowMeta meta) =>
         HasVersion(meta.Primary.Span, meta.Previous) || rows.TrueForAll(row => HasVersion(row.Key.Span, meta.Commit));

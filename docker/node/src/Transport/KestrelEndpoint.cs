@@ -49,7 +49,6 @@ public sealed class KestrelEndpoint : IAsyncDisposable
     /// <summary>Hands every connection that begins with <paramref name="magic"/> (4 bytes, not yet consumed) to <paramref name="handler"/>.</summary>
     public void MapStream(string magic, Func<ConnectionContext, Task> handler) => _streams.Add(magic, handler);
 
-    /// <summary>Opens the listener.</summary>
     /// <exception cref="FormatException">The address is malformed.</exception>
     /// <exception cref="IOException">The port is taken or not permitted.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)

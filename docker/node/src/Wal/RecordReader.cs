@@ -13,7 +13,6 @@ internal class RecordReader(byte[] segment, uint checksum)
     /// <summary>Where the next record begins.</summary>
     public int Offset { get; private set; }
 
-    /// <summary>The record last read.</summary>
     public Record Current { get; private set; }
 
     private int Left => segment.Length - Offset;

@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Wal;
 
-/// <summary>The result of reading the next WAL record.</summary>
 internal enum RecordStatus
 {
     Record,

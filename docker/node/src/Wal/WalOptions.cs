@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Wal;
 
-/// <summary>Settings of a <see cref="WriteAheadLog"/>.</summary>
 public sealed record WalOptions
 {
     /// <summary>The preallocated size of a segment in bytes, at which the next one starts.</summary>
@@ -12,7 +11,7 @@ public sealed record WalOptions
     /// <summary>Whether a segment may end before it is full.</summary>
     internal bool CutsEarly { get; init; } = true;
 
-    /// <summary>Makes durable what was written to the segment.</summary>
+    /// <summary>The action that flushes a segment to disk.</summary>
     internal Action<ISegment> Sync { get; init; } = segment => segment.Sync();
 
     /// <summary>A decorator for the segment being written.</summary>

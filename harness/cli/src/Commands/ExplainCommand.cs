@@ -51,7 +51,9 @@ internal static class ExplainCommand
         return verdict.Causes.IsEmpty ? "There is nothing to explain: the run is valid." : BugReport.Of(run, verdict).TrimEnd();
     }
 
-    /// <summary>Formats each new cause once, from the shortest run that shows it.</summary>
+    /// <summary>
+    /// Formats one bug report per new failure cause in a campaign, using the shortest run that shows the cause.
+    /// </summary>
     private static string ExplainCampaign(string directory, KnownIssueChoice known, ImmutableArray<Fault> faults)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);

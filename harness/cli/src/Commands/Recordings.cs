@@ -23,7 +23,9 @@ internal sealed class Recordings(
     /// <summary>Whether to list known causes too, and why requests failed.</summary>
     public bool IsVerbose { get; init; }
 
-    /// <summary>The archives and runs at or below a path; none if it is a run itself.</summary>
+    /// <summary>
+    /// Lists the archives and run folders at or below a path. Empty if the path is itself a run folder.
+    /// </summary>
     public static List<string> Find(string path) => IsRun(path) ? [] : [.. Walk(path)];
 
     /// <summary>Returns the exit code of the worst run.</summary>

@@ -14,7 +14,6 @@ public interface IClusterControl
     /// <summary>Returns the leader, or null if no node claims leadership within <paramref name="limit"/>.</summary>
     Task<INode?> FindLeaderAsync(TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Returns the Raft log position that the node reports.</summary>
     Task<LogPosition> GetPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>Returns the node's Raft log position, or null if the call fails.</summary>
@@ -37,7 +36,6 @@ public interface IClusterControl
     /// <summary>Returns the membership configuration that the node has applied.</summary>
     Task<IReadOnlyList<Member>> GetMembersAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Adds a voter or a learner.</summary>
     Task AddMemberAsync(INode leader, Member member, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>Promotes a learner to voter, provided that it has reached the leader's commit index.</summary>

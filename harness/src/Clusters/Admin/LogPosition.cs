@@ -8,7 +8,6 @@ public readonly record struct LogPosition(ulong Committed, ulong Applied)
     /// </summary>
     public bool Follows { get; init; }
 
-    /// <summary>Whether the node reports itself as leader.</summary>
     public bool Leads { get; init; }
 
     public ulong Term { get; init; }

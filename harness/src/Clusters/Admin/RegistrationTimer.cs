@@ -9,8 +9,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 internal sealed class RegistrationTimer(ICluster cluster, IClusterControl control, TimeProvider time)
 {
     /// <summary>
-    /// The time allowed for registration. A node polls for new keys every second, and backs off for up to 5 s after a
-    /// start.
+    /// How long a node may take to register as a writer. It polls for new keys every second, and backs off for up to 5
+    /// s after a start.
     /// </summary>
     private static readonly TimeSpan AfterKeyChange = TimeSpan.FromSeconds(2), AfterStart = TimeSpan.FromSeconds(6);
 

@@ -26,7 +26,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
     /// <summary>The mount point of each node's file system, by node id.</summary>
     public IEnumerable<KeyValuePair<string, string>> Folders => _volumes.Select(volume => KeyValuePair.Create(volume.Key, volume.Value.Root));
 
-    /// <summary>The disk of a node; null if the Engine keeps its files.</summary>
+    /// <summary>Returns a node's dedicated file system; null if the node uses ordinary Docker volumes.</summary>
     public NodeVolume? Of(string node) => _volumes.GetValueOrDefault(node);
 
     /// <summary>

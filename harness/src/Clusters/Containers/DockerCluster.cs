@@ -56,7 +56,10 @@ public sealed class DockerCluster : ICluster
     /// <summary>The helper containers that share the nodes' network namespaces.</summary>
     internal IReadOnlyList<Toolbox> Toolboxes { get; init; } = [];
 
-    /// <summary>The defect that was passed in a variable, which the nodes must confirm.</summary>
+    /// <summary>
+    /// The planted defect requested through an environment variable. Each node's log must confirm that the defect is
+    /// active.
+    /// </summary>
     private string? UnconfirmedDefect { get; init; }
 
     private CoverageVolume? Coverage { get; init; }

@@ -52,7 +52,7 @@ public sealed record DockerClusterOptions
     /// <summary>The settings shared by all nodes, such as snapshot and election parameters.</summary>
     public NodeTuning Tuning { get; init; } = NodeTuning.Default;
 
-    /// <summary>A planted defect, for every node. A build that cannot plant it is refused.</summary>
+    /// <summary>The deliberate bug to enable in every node. A build that lacks it is rejected.</summary>
     public string? Defect { get; init; }
 
     /// <summary>

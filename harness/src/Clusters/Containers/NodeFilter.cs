@@ -127,7 +127,9 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
 
     private Task<string> RestoreAsync(string rules, CancellationToken cancellationToken) => toolbox.RunAsync(["sh", "-c", Restore(rules)], cancellationToken);
 
-    /// <summary>Replaces the duplication rules for some nodes, and keeps what the old ones had counted.</summary>
+    /// <summary>
+    /// Replaces the packet duplication rules for the given peers, adding the old rules' counters to the totals.
+    /// </summary>
     private async Task DuplicateAsync(List<FilterPeer> changed, CancellationToken cancellationToken)
     {
         var rules = Restore(string.Concat(changed.Select(peer => FilterRules.Leaving(peer, _leaving[peer.Node]))));
@@ -139,7 +141,9 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
         }
     }
 
-    /// <summary>Replaces the queue, and keeps what the old one had counted.</summary>
+    /// <summary>
+    /// Replaces the node's <c>tc</c> queueing discipline, adding the old one's delayed bytes to the totals.
+    /// </summary>
     private async Task ShapeAsync(CancellationToken cancellationToken)
     {
         var queue = QueueRules.Script([.. peers.Select(peer => (peer, _leaving[peer.Node]))]);

@@ -28,7 +28,7 @@ internal sealed record NodeParts(
     /// <summary>The node's instrumentation points; null if the image is not instrumented.</summary>
     public NodePoints? Points { get; init; }
 
-    /// <summary>The build that a start with this change runs.</summary>
+    /// <summary>Returns the pre-upgrade build if <c>change</c> asks for it, otherwise the build under test.</summary>
     public (NodeImage Image, NodeCommandLine CommandLine) BuildOf(StartChange change) =>
         change.OnPreviousBuild == true ? Previous!.Value : (Image, CommandLine);
 }

@@ -17,7 +17,9 @@ internal static class QueueRules
     /// <summary>A command that succeeds if the kernel supports netem delays.</summary>
     public static string Probe { get; } = $"tc qdisc add dev lo root netem delay 1ms && tc qdisc del dev lo root";
 
-    /// <summary>Prints the counters of the classes, which start at zero whenever the queue is replaced.</summary>
+    /// <summary>
+    /// The command that prints the <c>tc</c> class counters, which reset whenever the queueing discipline is replaced.
+    /// </summary>
     public static string Statistics { get; } = $"tc -s class show dev {Device}";
 
     /// <summary>Returns a script that replaces the node's whole queueing discipline.</summary>
@@ -35,7 +37,7 @@ internal static class QueueRules
         return script.ToString();
     }
 
-    /// <summary>The bytes that have passed the class of a link; 0 if it has none.</summary>
+    /// <summary>Returns the bytes sent through a link's <c>tc</c> class; 0 if the link is not shaped.</summary>
     /// <param name="statistics">The output of <see cref="Statistics"/>.</param>
     /// <param name="link">The link's position in the list that <see cref="Script"/> was given.</param>
     public static long ShapedBytes(string statistics, int link)

@@ -5,7 +5,10 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Gives containers their optional settings. The files are on a volume that is not captured.</summary>
+/// <summary>
+/// Supplies containers with the variables and files of optional node settings. The files are on a volume that disk
+/// captures exclude.
+/// </summary>
 internal sealed class SettingVolume(NodeTuning tuning, Mount? mount)
 {
     public const string Root = "/run/elastickv-settings";

@@ -21,7 +21,6 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
 
     public string Id => node.Toolbox!.Id;
 
-    /// <summary>The node's address on the cluster network.</summary>
     public IPAddress Address => node.Place.Address;
 
     /// <summary>The next hop to the node's peers; null if they are on the same link.</summary>

@@ -32,7 +32,6 @@ public sealed class EngineClient : IDisposable
     /// <summary>The Engine's own version, <c>20.10.24</c>.</summary>
     public required string ServerVersion { get; init; }
 
-    /// <summary>The kernel version of the Docker host.</summary>
     public required string KernelVersion { get; init; }
 
     /// <summary>A token that is cancelled when the Engine stops responding.</summary>

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>The metadata of a Docker image.</summary>
 /// <param name="Id">The image digest.</param>
 /// <param name="Size">In bytes.</param>
 /// <param name="User">The image's <c>USER</c>, as <c>user[:group]</c>; empty for root.</param>

@@ -12,7 +12,9 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 /// </summary>
 public sealed class KeyServiceHost : IAsyncDisposable
 {
-    /// <summary>The token's file name. Its KEK prefix keeps it from being served.</summary>
+    /// <summary>
+    /// The name of the access token's file. The <c>kek</c> prefix keeps the <c>serve</c> command from exposing it.
+    /// </summary>
     internal const string TokenFile = "kek-token";
 
     private const string Region = "us-east-1";

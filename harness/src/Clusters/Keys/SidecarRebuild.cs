@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>
-/// Derives a node's sidecar from the leader's, for builds without <c>resync-sidecar</c>. A plain copy is refused,
-/// because it has the leader's epochs and an index older than the node's compacted log.
+/// Derives a node's sidecar from the leader's, for builds without <c>resync-sidecar</c>. The node would reject a plain
+/// copy, which has the leader's nonce epochs and an applied index older than the node's compacted log.
 /// </summary>
 internal static class SidecarRebuild
 {
@@ -53,8 +53,8 @@ internal static class SidecarRebuild
     }
 
     /// <summary>
-    /// Returns a copy of the sidecar with its epochs raised safely above the highest used. Skips the Raft key before
-    /// the cutover: it has encrypted nothing, and a starting node uses epoch 0 regardless.
+    /// Returns a copy of the sidecar with its nonce epochs raised safely above the highest used. Before Raft log
+    /// encryption is enabled, the Raft key is skipped: it is unused, and a starting node takes epoch 0 anyway.
     /// </summary>
     /// <param name="sidecar">A rebuilt sidecar.</param>
     /// <param name="used">An epoch that the node is known to have had.</param>

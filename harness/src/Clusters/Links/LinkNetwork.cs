@@ -37,7 +37,8 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
 
     /// <summary>
     /// Opens a proxy through which all nodes reach <paramref name="target"/>, a port of <paramref name="to"/>. Each
-    /// connection uses the links of the node that opened it. Others are closed, so that nothing bypasses a partition.
+    /// connection is subject to its source node's link faults. Connections from unknown sources are closed, so nothing
+    /// bypasses a partition.
     /// </summary>
     /// <param name="findOpener">Returns the id of the node that owns the other end of an accepted socket.</param>
     internal IPEndPoint OpenShared(string to, IPEndPoint target, Func<Socket, Task<string?>> findOpener)

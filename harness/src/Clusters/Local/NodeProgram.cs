@@ -73,8 +73,8 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         new(path, registry, environment.SetItems(variables), time) { _folders = _folders };
 
     /// <summary>
-    /// Returns a copy with defaults for the variables that the user has not set. A wrapper script keeps the user's
-    /// home, which may hold the binary or its interpreter.
+    /// Returns a copy with defaults for the environment variables that the user has not set. A wrapper script keeps the
+    /// user's <c>HOME</c>, which may hold the real binary or its interpreter.
     /// </summary>
     public NodeProgram WithDefaults(IEnumerable<KeyValuePair<string, string>> variables) =>
         With(variables.Where(variable => !environment.ContainsKey(variable.Key)

@@ -41,8 +41,8 @@ internal static class ProcessGroup
     }
 
     /// <summary>
-    /// Returns a watchdog script that kills the program's descendants. If the suite dies, the kernel kills only the
-    /// program.
+    /// Returns a watchdog script that kills the program's descendants once the program exits. Without it, they would
+    /// survive a crash of the suite.
     /// </summary>
     private static string Watch(string tag) => $"""
         (

@@ -130,7 +130,6 @@ public static partial class VolumeLeftovers
         },
         failure => failure is IOException, Tries, Pause, TimeProvider.System, CancellationToken.None);
 
-    /// <summary>Returns all mount points.</summary>
     private static async Task<IEnumerable<string>> ListMountPointsAsync() => (await File.ReadAllLinesAsync("/proc/self/mountinfo")).Select(line => Unescape(line.Split(' ')[4]));
 
     private static async Task<List<string>> MountedAsync() => [.. (await ListMountPointsAsync()).Where(IsOrphaned).Distinct(StringComparer.Ordinal)];

@@ -25,8 +25,8 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
     public string? Needs { get; init; }
 
     /// <summary>
-    /// The expectations common to all scenarios. They follow a scenario's own, and each checker's result counts for the
-    /// first expectation that names it.
+    /// The expectations appended to every scenario's own. If several expectations name a checker, its result counts
+    /// only for the first.
     /// </summary>
     public static ImmutableArray<Expectation> Always { get; } =
     [

@@ -28,7 +28,8 @@ public abstract record Fault
     public virtual FaultTraits Traits => FaultTraits.None;
 
     /// <summary>
-    /// The planted reference node defect that demonstrates this fault; null if a dedicated test does so.
+    /// The planted defect that this fault is known to expose in the reference node; null if a dedicated test verifies
+    /// the fault instead.
     /// </summary>
     internal virtual FaultProof? Proof => null;
 

@@ -10,8 +10,8 @@ public interface INodeKeeper
     Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Saves a node's sidecar for the checkers, and its disk if it is stopped, since no other log may retain its
-    /// entries. Call this before destroying them other than by <see cref="TamperAsync"/>.
+    /// Saves a node's sidecar for the checkers. Also saves a stopped node's disk, which may hold the last copy of some
+    /// log entries. Call this before destroying either, except through <see cref="TamperAsync"/>.
     /// </summary>
     Task NoteSidecarAsync(INode node, CancellationToken cancellationToken);
 

@@ -6,8 +6,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 public interface ISidecarArchive
 {
     /// <summary>
-    /// Waits a few seconds at most until the node has durably applied the entry that produced its newest sidecar. Only
-    /// waits if it has had several.
+    /// Waits up to a few seconds until the node has durably applied the entry that produced its newest sidecar. Does
+    /// not wait unless the node has had an earlier sidecar.
     /// </summary>
     Task SettleAsync(INode node, CancellationToken cancellationToken);
 

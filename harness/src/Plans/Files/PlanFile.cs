@@ -42,7 +42,6 @@ public static class PlanFile
 
     public static void Write(Plan plan, string path) => File.WriteAllBytes(path, Bytes(plan));
 
-    /// <summary>Serializes a plan as UTF-8 JSON.</summary>
     public static byte[] Bytes(Plan plan) => JsonSerializer.SerializeToUtf8Bytes(WithFittingVersion(plan), Writing);
 
     /// <summary>Rephrases a deserialization error in terms of the plan file's fields.</summary>

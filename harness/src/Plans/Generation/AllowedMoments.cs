@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 internal sealed class AllowedMoments(PlanSettings settings)
 {
     /// <summary>
-    /// The exclusion rules. Exemptions from single-step windows are ignored, so that existing seeds keep their plans.
+    /// The rules that exclude faults. <c>Except</c> is ignored in rules that span a single rollout step, so existing
+    /// seeds keep their plans.
     /// </summary>
     private readonly List<AvoidedFault> _rules =
     [
@@ -36,8 +37,8 @@ internal sealed class AllowedMoments(PlanSettings settings)
         episode.Parts.All(part => !_rules.Exists(rule => rule.Selects(part.Fault) && rule.AppliesDuring(position)));
 
     /// <summary>
-    /// Pins an episode that is excluded after the rollout to the last step that it may follow, and returns others
-    /// unchanged. Returns null if no position is allowed.
+    /// Finds an allowed position for an episode, or returns null. An episode that must not run after the rollout is
+    /// tied to the last rollout step that it may follow.
     /// </summary>
     public Episode? Place(Episode episode)
     {

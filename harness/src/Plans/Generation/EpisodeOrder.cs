@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Interleaves fault episodes with the rollout steps, keeping the given order where possible. Each episode follows its
-/// prerequisite step, and a pinned one also precedes the next. A step runs alone if no episode may overlap it.
+/// Interleaves fault episodes with rollout steps, keeping the given order where possible. Each episode runs after its
+/// prerequisite step; one tied to a step runs before the next step. A step runs alone if no episode may overlap it.
 /// </summary>
 internal static class EpisodeOrder
 {
@@ -47,8 +47,8 @@ internal static class EpisodeOrder
     }
 
     /// <summary>
-    /// Returns the index of the next standalone episode, or -1 if a rollout step comes next. A pinned episode precedes
-    /// a due step.
+    /// Returns the index of the next episode to run alone, or -1 if a rollout step comes next. An episode tied to the
+    /// previous step runs even if the next step is due.
     /// </summary>
     private static int Choose(int bound, int free, bool isDue)
     {

@@ -74,7 +74,8 @@ public static class FaultChoice
     }
 
     /// <summary>
-    /// Checks whether a fault slows down the whole run. Such faults rank last unless the seed's rotation includes one.
+    /// Checks whether a fault slows down the whole run. Such faults are chosen last, unless the seed prioritizes one of
+    /// them.
     /// </summary>
     private static bool SlowsWholeRun(Fault fault) => fault.NeedsVolumes || fault.WipesNodes;
 

@@ -33,8 +33,9 @@ internal static class QuietTimes
     }
 
     /// <summary>
-    /// Moves a follower-lag episode after the last leader change, replacing that quiet period in plans that workarounds
-    /// lengthen. The majority must commit hundreds of entries during the lag, so outages still show.
+    /// Saves time in plans with workarounds by moving a follower-lag episode into the place of the fault-free period
+    /// after the last leader change. Outages still show, since the majority must commit hundreds of entries during the
+    /// lag.
     /// </summary>
     public static void MoveLagAfterLeaderChange(List<Slot> slots, PlanSettings settings)
     {

@@ -29,7 +29,6 @@ public sealed class Script(int nodes, ulong seed)
     /// <summary>The seed itself, which chooses among a scenario's variants.</summary>
     public ulong Seed { get; } = seed;
 
-    /// <summary>The ids of all nodes.</summary>
     public ImmutableArray<string> Everyone { get; } = [.. Clusters.NodeIds.All(nodes)];
 
     public ImmutableArray<Step> Steps => _plan.Steps;

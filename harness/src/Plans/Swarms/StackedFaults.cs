@@ -15,7 +15,7 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
     /// </summary>
     private const int Entries = 20;
 
-    /// <summary>The probability of adding a fault from each other stream.</summary>
+    /// <summary>The probability, per other fault category, of adding one of its faults to the same node.</summary>
     private const double StreamShare = 0.75;
 
     /// <summary>
@@ -64,7 +64,10 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
         return episode with { Parts = [first, .. parts] };
     }
 
-    /// <summary>Adds the parts that <see cref="Extend"/> gave an episode, on the node of its first fault.</summary>
+    /// <summary>
+    /// Schedules the extra faults that <see cref="Extend"/> added to an episode, on the same node as the episode's
+    /// first fault.
+    /// </summary>
     /// <returns>The ids of their heal steps.</returns>
     public List<string> Add(Episode episode, DraftFault first) =>
         [.. episode.Parts.Skip(1).Select(part => Add(part, first).EndId)];

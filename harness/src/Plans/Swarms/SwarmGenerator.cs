@@ -54,7 +54,10 @@ public static class SwarmGenerator
         return plan;
     }
 
-    /// <summary>Each follows a fault that may leave a node stuck, some seconds after the one before.</summary>
+    /// <summary>
+    /// Adds fault-free periods, some seconds apart, after faults that may leave a node stuck. Returns the ids of the
+    /// added steps.
+    /// </summary>
     private static List<string> AddQuietPeriods(Draft draft, SwarmOffer offer)
     {
         var (ids, last) = (new List<string>(), TimeSpan.Zero);

@@ -28,7 +28,7 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The fault that makes its target the leader.</summary>
     public Fault? MakeLeader { get; init; }
 
-    /// <summary>The fault that leaves a rewrite running.</summary>
+    /// <summary>The fault that starts a slow background re-encryption of stored values.</summary>
     public Fault? SlowRewrite { get; init; }
 
     /// <summary>The faults that upgrade a node and roll it back.</summary>

@@ -36,7 +36,8 @@ public static class SwarmSettings
         [(64, 16), (64, 16), (100, 16), (200, 50), (500, 100), (100_000, 100), (100_000, 100)];
 
     /// <summary>
-    /// The choices of election timeout. Leases are somewhat shorter, so the smallest may leave a leader without one.
+    /// The possible election timeouts, in seconds. A leader's lease is somewhat shorter than the timeout, so the
+    /// smallest value may leave no lease at all.
     /// </summary>
     private static readonly double[] ElectionSeconds = [0.3, 0.5, 0.7];
     private static readonly double[] StreamShares = [0.3, 0.5, 0.7];

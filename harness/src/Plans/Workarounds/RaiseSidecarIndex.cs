@@ -17,7 +17,9 @@ internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSide
     /// <summary>The lowest sidecar index seen for each key state, which is the index of that key change.</summary>
     private readonly ConcurrentDictionary<KeyState, ulong> _changes = new();
 
-    /// <summary>For each node, the newest snapshot that its last start was prepared for.</summary>
+    /// <summary>
+    /// For each node, the higher of its snapshot index and its sidecar's applied index, as read before its last start.
+    /// </summary>
     private readonly ConcurrentDictionary<string, ulong> _snapshots = new(StringComparer.Ordinal);
 
     public override async Task BeforeStartAsync(INode node, Func<INode, bool> hasOwnFiles, CancellationToken stop)

@@ -15,8 +15,8 @@ internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.Regi
     private readonly HashSet<uint> _done = [];
 
     /// <summary>
-    /// Excludes restarts from the rotation until every node has applied its registration, since startup reads the local
-    /// store.
+    /// Forbids restarts between a storage key rotation and the moment when every node has applied its writer
+    /// registration, which startup looks for in the local store.
     /// </summary>
     public override AvoidedFault Fallback => new(AvoidedFault.Restarts)
     {

@@ -21,7 +21,7 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
     /// <summary>The number of node starts and key changes so far, each of which requires a new write.</summary>
     private int _changes;
 
-    /// <summary>The change count at which every node last applied a write.</summary>
+    /// <summary>The value that <c>_changes</c> had when all nodes last applied a write.</summary>
     private volatile int _covered = -1;
 
     public override bool NeedsSyncedStore => true;

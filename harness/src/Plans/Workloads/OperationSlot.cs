@@ -12,6 +12,8 @@ public readonly record struct OperationSlot(long Index, int Process, int Phase)
     /// </summary>
     public bool IsCoolDown { get; init; }
 
-    /// <summary>Whether a probe should avoid the workload's keys, which may be locked.</summary>
+    /// <summary>
+    /// Whether a liveness probe should write to a new key, because the workload's keys may be locked.
+    /// </summary>
     public bool WantsFreshKey { get; init; }
 }

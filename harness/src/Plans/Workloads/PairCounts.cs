@@ -13,7 +13,10 @@ internal static class PairCounts
 
     public static string Overlapping(string workload) => $"{workload}.overlapping";
 
-    /// <summary>Returns the name of a workload's pair counter, which also labels pairs that never overlapped.</summary>
+    /// <summary>
+    /// Returns the name of the counter of a workload's competing request pairs. Reports also use the name when no pair
+    /// overlapped.
+    /// </summary>
     public static string Pairs(string workload) => $"{workload}.pairs";
 
     public static string Met(string workload) => $"{workload}.pairs-met";

@@ -12,7 +12,8 @@ public sealed record RequestKind(ImmutableArray<string> Commands)
     public bool Writes { get; init; }
 
     /// <summary>
-    /// Whether the request is a single unconditional canary write, so that a duplicate would show in the log.
+    /// Whether the request is one unconditional write of a unique marker value (a canary), so that a duplicate would
+    /// show in the Raft log.
     /// </summary>
     public bool CarriesCanary { get; init; }
 

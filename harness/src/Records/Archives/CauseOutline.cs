@@ -15,10 +15,8 @@ public sealed record CauseOutline(string Mechanism, string What, int Findings)
     /// </summary>
     public string? Signature { get; init; }
 
-    /// <summary>The id of the matching known issue, if any.</summary>
     public string? KnownIssue { get; init; }
 
-    /// <summary>The link to the known issue's description, if any.</summary>
     public string? KnownIssueLink { get; init; }
 
     internal static CauseOutline Of(Cause cause)

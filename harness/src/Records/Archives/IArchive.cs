@@ -12,7 +12,7 @@ public interface IArchive
     /// <summary>The archive's location, with any password removed.</summary>
     string Address { get; }
 
-    /// <summary>Returns the identity of each archived run, including which check result is stored.</summary>
+    /// <summary>Returns the hashes that identify each archived run and its stored verdict.</summary>
     Task<ImmutableHashSet<RunIdentity>> ReadIdentitiesAsync(CancellationToken cancellationToken);
 
     /// <summary>Stores a run atomically. If the run is already archived, a new verdict replaces the old one.</summary>

@@ -11,7 +11,7 @@ public sealed record PhaseSpeed(string Phase, string Function, double Seconds)
 
     public required long Info { get; init; }
 
-    /// <summary>The median latency of successful operations in milliseconds; null if there are none.</summary>
+    /// <summary>The median latency of successful operations in milliseconds; null if none succeeded.</summary>
     public double? Median { get; init; }
 
     public double? Percentile95 { get; init; }

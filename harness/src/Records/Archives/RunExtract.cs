@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Converts a stored run to its archived form.</summary>
 public static class RunExtract
 {
     /// <exception cref="StoreException">The run has no verdict, or never started.</exception>

@@ -49,7 +49,6 @@ public abstract class SqlArchive : IArchive
     /// <summary>Takes an exclusive schema migration lock until the transaction ends.</summary>
     private protected abstract Task LockAsync(SqlSession session);
 
-    /// <summary>Bulk-inserts rows into one table.</summary>
     private protected abstract Task WriteAsync(SqlSession session, RowSet rows);
 
     /// <summary>Runs work in a transaction, after migrating the schema if necessary.</summary>

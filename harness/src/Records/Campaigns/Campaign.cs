@@ -37,7 +37,9 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
     /// <summary>The ids of the guarantees that must be verified for a valid verdict.</summary>
     internal ImmutableArray<string> RequiredPromises { get; init; } = [];
 
-    /// <summary>The known-issue lists that were applied to the guarantees when shards were merged.</summary>
+    /// <summary>
+    /// The known-issue lists supplied when merging shards, which update the guarantees' results after the runs.
+    /// </summary>
     internal ImmutableArray<string> LaterLists { get; init; } = [];
 
     /// <summary>The shard of the full campaign to which these runs belong.</summary>
@@ -49,8 +51,8 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
     public bool AcceptsKnown { get; init; }
 
     /// <summary>
-    /// Waives the features that accepted known issues list as missing, if the probe confirms their absence. A feature
-    /// that the build has gained must be tested.
+    /// Allows a feature to stay untested if an accepted known issue lists it as missing and probing the build confirms
+    /// that. Features that the build has since gained must be tested.
     /// </summary>
     /// <param name="probed">The untestable features found by the probe.</param>
     public Campaign WaiveLacks(IEnumerable<Untested> probed)

@@ -53,7 +53,9 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
                 && other.NotTested.All(missed => missed.Name != item.Name));
     }
 
-    /// <summary>The checks that known bugs prevented in every run on a kind of cluster.</summary>
+    /// <summary>
+    /// Lists the checks that known bugs prevented in all single-group runs or in all multi-group runs.
+    /// </summary>
     private static IEnumerable<Untested> FindPrevented(IEnumerable<CampaignOutcome> outcomes) =>
         from outcome in outcomes
         where outcome.Outcome.IsCutShort
@@ -62,8 +64,8 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
             UntestedReason.Avoided, name, $"a known issue prevented it in {outcome.Run.Name}, with {outcome.Cluster}");
 
     /// <summary>
-    /// Returns a waived gap for each scenario from which known issues removed faults. Such a run has these outcomes
-    /// only if the faults were waived.
+    /// Returns a coverage gap for each scenario that skipped faults to avoid known issues. The gaps are marked as
+    /// waived, since only runs with waived faults are selected.
     /// </summary>
     private static IEnumerable<CampaignGap> FindLostScenarios(IEnumerable<CampaignOutcome> outcomes) =>
         from outcome in outcomes

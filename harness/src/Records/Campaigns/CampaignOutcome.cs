@@ -53,9 +53,9 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     internal IEnumerable<Untested> NotTested => Judgement?.NotTested ?? [];
 
     /// <summary>
-    /// Whether a retry could be more conclusive. False for missing features, quarantined checks, unproven stops, and
-    /// runs meant to trigger the bug that ended them. After another known bug, true only while the verdict needs the
-    /// prevented checks.
+    /// Whether retrying the run could give a conclusive verdict. Retries cannot help with missing features, quarantined
+    /// checks, node stops of unproven cause, or a bug that the run aimed to trigger. If another known bug prevented
+    /// checks, the run is retried only while the campaign needs them.
     /// </summary>
     internal bool IsWorthRepeating
     {

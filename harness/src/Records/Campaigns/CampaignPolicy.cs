@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>Combines the outcomes of a campaign's runs, which <see cref="OutcomePolicy"/> decides one by one.</summary>
 internal static class CampaignPolicy
 {
-    /// <summary>Lists all reasons why a campaign is not valid. The worst determines its verdict.</summary>
+    /// <summary>Lists all reasons why a campaign is not valid. The most severe determines its verdict.</summary>
     public static IEnumerable<CampaignObjection> Objections(CampaignResult result) =>
     [
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
@@ -45,7 +45,9 @@ internal static class CampaignPolicy
         }
     }
 
-    /// <summary>The attempt that counts for each run: the last, unless one had, or may have had, a new bug.</summary>
+    /// <summary>
+    /// Selects the attempt that counts for each run: one that found or may have found a new bug, or else the last.
+    /// </summary>
     public static ImmutableArray<CampaignOutcome> SelectFinal(ImmutableArray<CampaignOutcome> attempts) =>
     [
         .. from same in attempts.GroupBy(attempt => attempt.Run.Id, StringComparer.Ordinal)

@@ -26,14 +26,17 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public ImmutableArray<CampaignOutcome> Final { get; } =
         CampaignPolicy.SelectFinal(CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes));
 
-    /// <summary>Why a merged campaign is not whole, such as a missing shard. Any of it makes the verdict unknown.</summary>
+    /// <summary>
+    /// The reasons why a merged campaign is incomplete, such as a missing shard. Each makes the verdict unknown.
+    /// </summary>
     internal ImmutableArray<string> Incomplete { get; init; } = [];
 
     /// <summary>The folders that were merged; empty if it was not merged.</summary>
     internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
 
     /// <summary>
-    /// The stages' stored results. Always includes fixed bugs, since any run can reveal a regression.
+    /// The stored results of the campaign's stages. The regression check of fixed bugs is always included, since any
+    /// run can reveal a regression.
     /// </summary>
     internal ImmutableArray<IStageResult> Stages { get; init; } = [new FixedBugsResult([])];
 
@@ -47,8 +50,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public Baseline? Baseline { get; init; }
 
     /// <summary>
-    /// The runs that make the verdict unknown. Scenarios with excluded faults count as <see cref="Gaps"/> instead, as
-    /// do runs cut short by a known bug, unless most runs were.
+    /// The runs that make the verdict unknown. Scenarios with excluded faults count as <see cref="Gaps"/> instead. So
+    /// do runs that a known bug cut short, unless they are the majority.
     /// </summary>
     internal IEnumerable<CampaignOutcome> Undecided
     {
@@ -60,10 +63,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
         }
     }
 
-    /// <summary>The runs that were not carried out.</summary>
     public ImmutableArray<CampaignRun> Left => [.. Campaign.Runs.Where(run => !Final.Any(outcome => outcome.Run.Id == run.Id))];
 
-    /// <summary>The known issues that may be fixed: they were triggered often enough, and never showed.</summary>
+    /// <summary>
+    /// The known issues that appear fixed, because their triggers occurred often enough without the bug appearing.
+    /// </summary>
     public ImmutableArray<KnownIssue> Mended => [.. Campaign.KnownIssues.Where(MayBeFixed)];
 
     /// <summary>Whether every run ended in a suite error without a verdict.</summary>

@@ -46,7 +46,8 @@ internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Sus
     }
 
     /// <summary>
-    /// Checks whether a generated plan has all the suspect features. Plans with only some help to narrow them down.
+    /// Checks whether a generated plan has every feature suspected of triggering this failure. Plans with only some of
+    /// the features help to narrow the suspects.
     /// </summary>
     public bool IsLikelyIn(Plan plan) => plan.Scenario is null && Suspects.IsSubsetOf(ListFeatures(plan));
 

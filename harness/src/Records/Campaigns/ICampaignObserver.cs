@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>Receives a campaign's progress notifications.</summary>
 public interface ICampaignObserver
 {
     /// <param name="done">The number of finished attempts.</param>

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// Selects the nightly runs that fit the time budget. Picks pseudo-randomly from a round that does not fit entirely, so
-/// that every kind of run gets its turn.
+/// Selects the nightly runs that fit the time budget. If only some of a seed's runs fit, they are picked
+/// pseudo-randomly, so that every kind of run gets its turn.
 /// </summary>
 public static class NightChoice
 {

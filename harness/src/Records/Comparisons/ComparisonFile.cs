@@ -27,7 +27,6 @@ public static class ComparisonFile
 
     internal static bool Exists(RunFolder run) => File.Exists(Path.Combine(run.Root, OfRun));
 
-    /// <summary>Reads a run's build comparison, or returns null if it has none.</summary>
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static BuildComparison? Read(RunFolder run) => Parse<BuildComparison>(Path.Combine(run.Root, OfRun));
 

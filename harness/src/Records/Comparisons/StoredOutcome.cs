@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
-/// <summary>The outcome of a stored run, with its recorded <c>--accept-known</c> and its comparison.</summary>
+/// <summary>
+/// Determines a stored run's outcome from its verdict, its recorded <c>--accept-known</c> option and its comparison
+/// with a base build.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class StoredOutcome
 {

@@ -29,7 +29,7 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     /// <summary>The commit of the candidate, if it is known.</summary>
     public string? Commit { get; init; }
 
-    /// <summary>How many rounds were measured. In each, both clusters take two turns at every load.</summary>
+    /// <summary>The number of benchmark rounds. Each round measures both clusters twice under every load.</summary>
     public int Rounds { get; init; }
 
     /// <summary>The number of rounds discarded because a request failed.</summary>
@@ -48,7 +48,6 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     /// <summary>The worst status of any budget.</summary>
     public BudgetStatus Status => Ratios.Max(ratio => ratio.Status) ?? BudgetStatus.Unresolved;
 
-    /// <summary>Reads the report in a folder; null if there is none.</summary>
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static CostReport? Read(string folder)
     {

@@ -39,8 +39,8 @@ internal static class FullStore
     }
 
     /// <summary>
-    /// Checks whether a finding predates a time. Disk findings use the capture time, since their operations only date
-    /// the write.
+    /// Checks whether a finding predates <c>from</c>. A finding on a disk is dated by the disk's capture, since its
+    /// operations show only when the value was written.
     /// </summary>
     private static bool IsEarlier(RunRecord run, Finding finding, long from)
     {

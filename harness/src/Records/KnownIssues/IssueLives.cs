@@ -7,7 +7,9 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <param name="Trigger">A regular expression matching those tests' steps.</param>
 internal sealed record IssueLives(string Trigger)
 {
-    /// <summary>The violations that the bug causes: each a kind, optionally with a part of the detail.</summary>
+    /// <summary>
+    /// The violations that the bug causes, each given as a violation kind and an optional substring of its detail text.
+    /// </summary>
     public ImmutableArray<string> Shows { get; init; } = [];
 
     /// <summary>The shortest lifecycle tests that show the bug, as comma-separated steps.</summary>

@@ -5,7 +5,10 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>The instructions with which the <c>repro</c> command reproduces a bug.</summary>
 internal sealed record IssueReproduction
 {
-    /// <summary>A request file, a scenario file or a built-in scenario; null for the entry's scenario.</summary>
+    /// <summary>
+    /// The request file, scenario file or built-in scenario that reproduces the bug; null to use the known issue's own
+    /// scenario.
+    /// </summary>
     public string? Run { get; init; }
 
     /// <summary>The number of scenario runs that must pass; null to use <c>KnownIssue.Tries</c>.</summary>

@@ -79,8 +79,8 @@ public static class KnownCauses
     ];
 
     /// <summary>
-    /// Applies release f87a7f5's rule to entries or runs from that release: a checker's inconclusive findings are
-    /// accepted along with its known violations.
+    /// Accepts a checker's inconclusive findings along with its known violations, as suite release f87a7f5 did. Applies
+    /// only to known issues or runs from that release.
     /// </summary>
     internal static RunVerdict ApplyLegacyAcceptance(RunVerdict verdict, ImmutableArray<KnownIssue> issues, RunRecord run)
     {

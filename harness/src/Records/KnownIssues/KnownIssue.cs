@@ -18,7 +18,8 @@ public sealed record KnownIssue(string Id, string Link)
     public ImmutableArray<string> Breaks { get; init; } = [];
 
     /// <summary>
-    /// The rules for which evidence the bug accounts for. If there are any, a matching symptom is not enough.
+    /// Rules that specify which evidence in a run the bug explains. An issue with such rules is never matched by
+    /// symptom alone.
     /// </summary>
     [JsonPropertyName("explains")]
     public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];
@@ -33,7 +34,10 @@ public sealed record KnownIssue(string Id, string Link)
     /// </summary>
     public int Tries { get; init; } = 1;
 
-    /// <summary>The event that counts toward <see cref="Tries"/>; null to use the explanations' triggers.</summary>
+    /// <summary>
+    /// The event that counts as one chance for the bug to occur (see <see cref="Tries"/>); null to use the triggers in
+    /// <c>Explanations</c>.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IssueTry? Try { get; init; }
 
@@ -144,8 +148,8 @@ public sealed record KnownIssue(string Id, string Link)
         && Matches(After, cause.After ?? "");
 
     /// <summary>
-    /// Checks whether <c>Message</c> matches only the wording of release f87a7f5. Tries all findings of the failure
-    /// mode, which that release may have ordered differently.
+    /// Checks whether the <c>Message</c> pattern matches a finding only as suite release f87a7f5 worded it. All
+    /// findings of the failure mode are tried, since that release may have ordered them differently.
     /// </summary>
     internal bool UsesOldWording(Cause cause) => Message is not null && Pattern(Message) is var pattern
         && cause.Parts.Where(part => part.Mechanism == MechanismCatalogue.NameIn(cause.Signature ?? ""))

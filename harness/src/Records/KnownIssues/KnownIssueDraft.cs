@@ -63,8 +63,8 @@ public static class KnownIssueDraft
     }
 
     /// <summary>
-    /// Returns a key that distinguishes bugs: the signature, plus the diagnosis where different incorrect steps share a
-    /// signature.
+    /// Returns a key that distinguishes bugs: the cause's signature, plus its diagnosis if the signature covers several
+    /// kinds of incorrect step.
     /// </summary>
     internal static string Identify(Cause cause) =>
         cause.Parts.Any(part => part.Steps is not null)

@@ -11,7 +11,6 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>Reads <c>known-issues.json</c>, a list of <see cref="KnownIssue"/>. The format is in <c>docs/known-issues.md</c>.</summary>
 public static class KnownIssueFile
 {
-    /// <summary>The default file name.</summary>
     public const string Name = "known-issues.json";
 
     /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv d9a031d.</summary>
@@ -41,7 +40,9 @@ public static class KnownIssueFile
         return text.ReadToEnd();
     }
 
-    /// <summary>Reads lists that apply together, so that an entry may name one of another list.</summary>
+    /// <summary>
+    /// Reads several known-issue lists together, so that an issue may refer to an issue in another list.
+    /// </summary>
     /// <param name="sources">Paths, or <see cref="Shipped"/>.</param>
     /// <returns>The issues of each source.</returns>
     /// <exception cref="MalformedInputException">

@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 internal static class UnfixedCauses
 {
     /// <summary>
-    /// Labels new causes that a fixed bug's entry would explain. Rechecks the run, since many bugs share a signature.
-    /// The causes still count as new.
+    /// Labels the new failure causes that are regressions of fixed bugs; they still count as new. Since many bugs share
+    /// a signature, it identifies them by rechecking the run with the fixed bugs listed.
     /// </summary>
     /// <param name="verdict">The result without the entries of fixed bugs.</param>
     /// <param name="fixedBugs">Those entries.</param>

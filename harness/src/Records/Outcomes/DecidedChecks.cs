@@ -21,8 +21,8 @@ internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, Immutabl
             .Except(outcome.Undecided.Select(check => check.Checker), StringComparer.Ordinal);
 
     /// <summary>
-    /// Returns the parts of an inconclusive check that no run completed. Steps and workloads count individually, not by
-    /// their checker.
+    /// Returns the names of the checkers, steps or workloads that are inconclusive in this result and that no other run
+    /// checked conclusively.
     /// </summary>
     public IEnumerable<string> FindMissing(CheckResult undecided) => undecided.Findings
         .Select(doubt => doubt switch

@@ -3,8 +3,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// Identifies inconclusive checks that accepted bugs caused. An outage explains missing events; failed requests explain
-/// only unserved clients. No bug explains unreadable evidence, checker limits or suite errors.
+/// Identifies the checks that accepted bugs made inconclusive. A bug that causes an outage excuses events that never
+/// happened; one that fails requests excuses only unserved clients. No bug excuses unreadable evidence, checker limits
+/// or suite errors.
 /// </summary>
 /// <param name="causes">The bugs that are proven to have shown in the run.</param>
 internal sealed class PreventedChecks(IEnumerable<Cause> causes)
@@ -39,8 +40,8 @@ internal sealed class PreventedChecks(IEnumerable<Cause> causes)
     }
 
     /// <summary>
-    /// Checks whether a node stop clearly began after the finding. Stalls and halts may be noticed late, and a stop on
-    /// the finding's own node may stem from older damage, so neither qualifies.
+    /// Checks whether <c>cause</c> is a node stop that clearly began after the inconclusive finding. Returns false for
+    /// stalls and halts, which may be noticed late, and for the finding's own node, whose damage may be older.
     /// </summary>
     private static bool BeganAfter(Cause cause, Finding doubt) =>
         MechanismCatalogue.DisruptionOf(cause.Mechanism) == Disruption.Stop

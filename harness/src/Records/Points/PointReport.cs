@@ -28,10 +28,11 @@ internal sealed record PointReport
     /// </summary>
     public bool NeedsKills { get; init; }
 
-    /// <summary>When this or an earlier nightly last tried each disk call, by name.</summary>
+    /// <summary>
+    /// Maps each disk call's name to the last time that a nightly campaign tried to crash a node there.
+    /// </summary>
     public ImmutableDictionary<string, DateTimeOffset> Swept { get; init; } = [];
 
-    /// <summary>Reads a folder's <c>points.json</c>, or returns null if there is none.</summary>
     /// <exception cref="JsonException">The file is damaged.</exception>
     public static PointReport? Read(string folder) => Path.Combine(folder, FileName) is var path && File.Exists(path)
         ? JsonSerializer.Deserialize<PointReport>(File.ReadAllBytes(path), Options)

@@ -50,7 +50,6 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         _ => "not reached",
     };
 
-    /// <summary>The status label in text reports.</summary>
     internal string Label => Status switch
     {
         ExpectationStatus.Held or ExpectationStatus.Violated => StatusName,
@@ -76,8 +75,9 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         : [.. NotTested.Select(untested => untested.Name).Distinct(StringComparer.Ordinal)];
 
     /// <summary>
-    /// Evaluates a scenario's expectations in order, skipping those whose checkers did not run. Each checker counts for
-    /// the first that names it. Scenario-specific ones also require all planned faults, steps and waits.
+    /// Evaluates a scenario's expectations, skipping those whose checkers did not run. A checker's result goes to the
+    /// first expectation that names the checker. Scenario-specific expectations also require every planned fault, step
+    /// and wait to have happened.
     /// </summary>
     public static ImmutableArray<ExpectationOutcome> Of(ScenarioCard scenario, RunVerdict verdict)
     {
@@ -135,7 +135,8 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         : !result.Looked.IsEmpty && result.Looked.Values.All(count => count == 0);
 
     /// <summary>
-    /// Returns a checker's relevant untested items. Of the coverage checker's exclusions, only planned faults count.
+    /// Returns the items that a checker left untested, omitting inapplicable items and exclusions that removed no
+    /// planned fault.
     /// </summary>
     private static IEnumerable<Untested> Gaps(CheckResult result) => result.NotTested.Where(untested => untested.Reason switch
     {

@@ -72,7 +72,8 @@ public static class RunDigest
         run.Subject.Suite is { } suite ? [run.Tested.Build, $"suite {suite.Split('+')[0]}"] : [run.Tested.Build];
 
     /// <summary>
-    /// Formats as many reasons for an unknown verdict as fit. Adjacent reasons share identical advice.
+    /// Formats as many reasons for an unknown verdict as fit in <c>room</c> lines. Advice common to adjacent reasons is
+    /// printed once.
     /// </summary>
     private static List<string> Reasons(ImmutableArray<UnknownReason> reasons, int room)
     {

@@ -12,6 +12,5 @@ public sealed record CardCause(string Mechanism, string What, ImmutableArray<str
 {
     public string? Signature { get; init; }
 
-    /// <summary>The id of the matching known issue, if any.</summary>
     public string? KnownIssue { get; init; }
 }

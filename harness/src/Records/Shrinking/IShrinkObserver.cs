@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>Receives progress notifications from the plan shrinker.</summary>
 public interface IShrinkObserver
 {
     /// <summary>Called before a plan runs. Not called for results replayed from the journal.</summary>

@@ -93,7 +93,6 @@ internal static class Reductions
 
     private static Plan WithoutCaptures(Plan plan) => PlanCut.Without(plan, step => step is CaptureStep);
 
-    /// <summary>Removes the steps' absolute start times.</summary>
     private static Plan RemoveStartTimes(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step with { When = step.When with { At = null } })] };
 
     /// <summary>Halves the absolute start times after the warm-up.</summary>

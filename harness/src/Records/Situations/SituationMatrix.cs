@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
 /// <summary>
-/// The coverage matrix: a row for each phase and event, a column for each stream of faults, and in each cell the roles
-/// that such a fault had hit.
+/// A coverage table with a row per rollout phase and event, and a column per fault category. Each cell shows whether
+/// such faults hit the leader or followers.
 /// </summary>
 internal sealed class SituationMatrix
 {
@@ -27,7 +27,6 @@ internal sealed class SituationMatrix
             cell => (cell.Phase, cell.Event, cell.Faults.Length == 0 ? NoFault : cell.Faults), cell => cell.Role);
     }
 
-    /// <summary>The number of distinct situations.</summary>
     public int Count { get; }
 
     public string Headline

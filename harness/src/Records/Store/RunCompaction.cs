@@ -17,8 +17,8 @@ public static class RunCompaction
     internal const long PassedTargetBytes = 10_000_000;
 
     /// <summary>
-    /// The size from which a final capture's file is compressed first. It selects the reference node's SQLite WAL, but
-    /// rarely a Raft log or snapshot.
+    /// The size in bytes from which a file is compressed before the rest of a final disk capture. The reference node's
+    /// SQLite WAL reaches it; Raft logs and snapshots rarely do.
     /// </summary>
     private const long LargeFile = 8_000_000;
 

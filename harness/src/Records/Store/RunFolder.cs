@@ -46,7 +46,6 @@ public sealed record RunFolder(string Root)
 
     public string Summary => Path.Combine(Root, "summary.txt");
 
-    /// <summary>The path of the HTML report.</summary>
     public string Report => Path.Combine(Root, "report.html");
 
     /// <summary>Returns the path of a checker's diagram, such as <c>linearizable.svg</c>.</summary>
@@ -55,7 +54,6 @@ public sealed record RunFolder(string Root)
     /// <summary>The path of the cluster's 32-byte KEK file.</summary>
     public string Kek => Path.Combine(Root, "kek");
 
-    /// <summary>The path of the replacement KEK file.</summary>
     public string NextKek => $"{Kek}-next";
 
     public string Nodes => Path.Combine(Root, "nodes");

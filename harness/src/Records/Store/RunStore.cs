@@ -38,7 +38,6 @@ public sealed partial class RunStore(string root)
         return store.IsMarked ? store : null;
     }
 
-    /// <summary>Makes the folder of a new run.</summary>
     /// <exception cref="StoreException">The name cannot name a folder, or the store cannot be written.</exception>
     public RunFolder Create(string name, DateTimeOffset now)
     {

@@ -44,7 +44,10 @@ public static class StoreLocation
         static bool IsHidden(string entry) => Path.GetFileName(entry) is ['.', ..] or "lost+found";
     }
 
-    /// <summary>Makes git ignore a new run. A user's own ignore file is left alone, and the run gets one.</summary>
+    /// <summary>
+    /// Makes git ignore a new run. If the store has a user-written <c>.gitignore</c>, writes a separate one in the
+    /// run's folder.
+    /// </summary>
     internal static void HideFromGit(string store, RunFolder run)
     {
         var file = Path.Combine(store, IgnoreFile);

@@ -20,7 +20,6 @@ public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutl
     /// <summary>The known issue that most recently covered the cause, if any.</summary>
     public string? KnownIssue { get; init; }
 
-    /// <summary>The link to the known issue's description, if archived.</summary>
     public string? KnownIssueLink { get; init; }
 
     /// <summary>For a cause with a known issue, the number of runs in which no issue covered it.</summary>

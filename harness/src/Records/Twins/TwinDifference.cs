@@ -36,7 +36,6 @@ internal sealed record TwinDifference(
     [JsonIgnore]
     public string? Reproduction { get; init; }
 
-    /// <summary>The path of the generated <c>repro</c> file.</summary>
     public string? ReproductionFile { get; init; }
 
     /// <summary>The exit signature, if the request crashes the node in both clusters.</summary>

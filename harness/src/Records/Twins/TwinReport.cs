@@ -77,7 +77,6 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public int Equal => Protocols.Sum(protocol => protocol.Equal);
 
-    /// <summary>Reads the report in a folder; null if there is none.</summary>
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static TwinReport? Read(string folder)
     {
@@ -125,7 +124,6 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         HasUnconfirmed = HasUnconfirmed || other.HasUnconfirmed,
     };
 
-    /// <summary>The result in one line.</summary>
     public string Describe()
     {
         var subject = Baseline == Clear ? "encryption" : Candidate == "new" ? "the new build" : "the candidate";

@@ -7,8 +7,9 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Enforces known issues' fault exclusion windows at run time. A fault due in a window is postponed if the window is
-/// closing, and otherwise skipped. A rollout step that opens a window waits for matching faults to heal.
+/// Keeps faults out of the rollout intervals (windows) in which they would trigger known issues. A fault due in a
+/// window is skipped, or postponed if the window's last step has started. The window's first step waits for such faults
+/// to heal.
 /// </summary>
 /// <param name="workarounds">The workarounds, which add a window if the build rejects them.</param>
 /// <param name="settle">Does the wait that a rule asks for after its last step. Returns false if it expired.</param>
@@ -143,8 +144,8 @@ internal sealed class AvoidanceGate(
     }
 
     /// <summary>
-    /// Checks whether a fault must be skipped instead of postponed: the window closes only at a later step, or the
-    /// fault would last into it.
+    /// Checks whether a fault must be skipped instead of postponed, because its exclusion window stays open until a
+    /// later step or would open before the fault heals.
     /// </summary>
     private bool RulesOut(AvoidanceWindow window, FaultBeginStep step) =>
         window.HasOpened ? !window.IsClosing : AvoidanceForecast.LastStepBeforeHealing(plan, step) >= window.Rule.First;

@@ -9,7 +9,10 @@ internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
 {
     public AvoidedFault Rule => rule;
 
-    /// <summary>The workaround whose rejection activates this window; null if it always applies.</summary>
+    /// <summary>
+    /// The workaround that this fault exclusion replaces if the build rejects the workaround; null if the exclusion
+    /// always applies.
+    /// </summary>
     public WorkaroundHooks? Replaces { get; init; }
 
     public bool Applies => Replaces is not { IsRefused: false };
@@ -23,7 +26,9 @@ internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
     /// <summary>Whether the window's last rollout step has started.</summary>
     public bool IsClosing { get; set; }
 
-    /// <summary>The wait that must be over before a selected fault is injected; false if it expired.</summary>
+    /// <summary>
+    /// A task that completes when the excluded faults may be injected again. Its result is false if the wait timed out.
+    /// </summary>
     public Task<bool> Settling { get; set; } = Task.FromResult(true);
 
     public bool Selects(Fault fault) => Applies && rule.Selects(fault);

@@ -100,7 +100,6 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>Returns the nodes that a fault currently affects; empty if it is not active.</summary>
     public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var check) ? check.Fault.Nodes : [];
 
-    /// <summary>Whether the fault of a step was left out.</summary>
     internal bool WasLeftOut(string id) => _skipped.ContainsKey(id) || _avoided.ContainsKey(id);
 
     /// <summary>Returns a step's fault with its resolved nodes, or null if it has not started.</summary>

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Decides which stream faults and post-rollout key operations a delayed swarm plan skips, to leave time for its final
-/// steps.
+/// Decides which faults and post-rollout key operations a random (swarm) plan skips when behind schedule, to leave time
+/// for its final steps.
 /// </summary>
 /// <param name="elapsed">For how long the plan has run.</param>
 internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan> elapsed)

@@ -63,7 +63,6 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
 
     private bool AreKeyStepsDone => plan.Steps.OfType<RolloutStep>().All(step => _progress[step.Id].Done.IsCompleted);
 
-    /// <summary>Runs until every step is over.</summary>
     /// <param name="interruption">Prevents any further step from starting, including rollout steps.</param>
     /// <param name="timeUp">The time limit has passed.</param>
     public async Task RunAsync(Interruption interruption, CancellationToken timeUp)

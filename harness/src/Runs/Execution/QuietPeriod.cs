@@ -16,8 +16,8 @@ internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// The maximum time for which clients are paused: longer than the replica stall limit, and shorter than the log
-    /// stall limit.
+    /// The longest pause of the clients: long enough to detect a stuck replica, but too short for the idle log to count
+    /// as stalled.
     /// </summary>
     private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(16);
 
@@ -50,7 +50,6 @@ internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits 
         }
     }
 
-    /// <summary>Records that the quiet period was skipped.</summary>
     public void Skip(string reason) => faults.Timeline.RecordData(
         RunEventKind.Note, QuietPeriodSkipped.Name, [], new QuietPeriodSkipped(step, reason));
 

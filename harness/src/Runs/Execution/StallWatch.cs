@@ -20,7 +20,6 @@ internal sealed class StallWatch(ClusterWaits waits, Func<bool> isProgressDue, T
     /// <summary>Resets the stall timer because an awaited condition was met.</summary>
     public void NoteProgress() => Interlocked.Increment(ref _milestones);
 
-    /// <summary>Completes once the cluster is stuck.</summary>
     /// <exception cref="OperationCanceledException">The plan is over.</exception>
     public async Task UntilStuckAsync(CancellationToken cancellationToken)
     {

@@ -14,7 +14,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWaits waits)
 {
     /// <summary>
-    /// The number of new snapshots that flushes out old data. A node keeps three, and the log back to the oldest.
+    /// The number of new snapshots after which old data is gone from disk. A node keeps three snapshots and all log
+    /// entries since the oldest of them.
     /// </summary>
     private const int SnapshotsToForget = 4;
 
@@ -58,8 +59,8 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
     }
 
     /// <summary>
-    /// Checks whether a step's prerequisites have succeeded. A retirement with an explicit key performs its own
-    /// rewrite.
+    /// Checks whether a rollout step's prerequisites have succeeded. Retiring an explicitly named key needs no earlier
+    /// rewrite step, because it re-encrypts the values itself.
     /// </summary>
     private bool IsLegal(RolloutStep step) =>
         !_hasFailed

@@ -15,8 +15,8 @@ internal sealed class TriggerWaits(Plan plan, FaultDriver faults, ClusterWaits w
     public string FindObserved(Step step) => _observed.GetValueOrDefault(step.Id, FaultTarget.Leader);
 
     /// <summary>
-    /// Waits for a trigger's conditions. On timeout, records it and returns false; the step still runs, since it may
-    /// heal the cause.
+    /// Waits for the conditions that trigger a step. Records a timeout and returns false; the step then still runs,
+    /// since it may heal the blocking fault.
     /// </summary>
     public async Task<bool> WaitAsync(Step step, Action<string> announce, CancellationToken timeUp)
     {

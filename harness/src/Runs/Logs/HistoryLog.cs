@@ -15,7 +15,6 @@ public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload worklo
     private long _fail;
     private long _info;
 
-    /// <summary>Completed operations so far.</summary>
     public OperationCounts Counts => new(Interlocked.Read(ref _ok), Interlocked.Read(ref _fail), Interlocked.Read(ref _info));
 
     /// <summary>

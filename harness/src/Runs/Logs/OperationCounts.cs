@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
-/// <summary>Counts of completed operations by outcome.</summary>
 public readonly record struct OperationCounts(long Ok, long Fail, long Info)
 {
     public static OperationCounts operator -(OperationCounts later, OperationCounts earlier) => later.Subtract(earlier);

@@ -12,7 +12,6 @@ public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline time
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>Watches every node until cancelled.</summary>
     public Task WatchAsync(CancellationToken cancellationToken) => Task.WhenAll(cluster.Nodes.Select(node => WatchAsync(node, cancellationToken)).ToList());
 
     private async Task WatchAsync(INode node, CancellationToken cancellationToken)

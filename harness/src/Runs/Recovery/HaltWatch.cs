@@ -25,7 +25,6 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>Watches every node until cancelled.</summary>
     public Task WatchAsync(CancellationToken cancellationToken) => Task.WhenAll(cluster.Nodes.Select(node => WatchAsync(node, cancellationToken)).ToList());
 
     private async Task WatchAsync(INode node, CancellationToken cancellationToken)

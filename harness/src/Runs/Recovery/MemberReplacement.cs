@@ -63,8 +63,8 @@ internal sealed class MemberReplacement(
     }
 
     /// <summary>
-    /// Starts a removed node. If possible, first restores a former writer's epochs, so that it does not reuse nonces
-    /// (spec §5.6).
+    /// Starts a removed node. If it has encrypted data before, first tries to restore its nonce epochs, so that it
+    /// reuses no nonce (spec §5.6).
     /// </summary>
     public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {

@@ -201,7 +201,8 @@ public sealed class NodeKeeper : INodeKeeper
     }
 
     /// <summary>
-    /// Resumes supervision, first recording the last exit while it is still known whether it was expected.
+    /// Resumes supervising a node. Records its last exit first, because resuming clears the flag that marks an exit as
+    /// expected.
     /// </summary>
     private void Watch(SupervisedNode node)
     {
@@ -213,8 +214,8 @@ public sealed class NodeKeeper : INodeKeeper
         await RunOrRepairAsync(node, limit, cancellationToken) && await _members.PromoteAsync(node, limit, cancellationToken);
 
     /// <summary>
-    /// Starts a stopped node. After two unprovoked refusals, which are a finding, repairs it so that the run can
-    /// continue, unless the majority is lost.
+    /// Starts a stopped node. Two refusals that no fault explains are a finding; the node is then repaired so that the
+    /// run can continue, unless the majority is lost.
     /// </summary>
     private async Task<bool> RunOrRepairAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {

@@ -109,7 +109,8 @@ internal sealed class NodeStarter(
     }
 
     /// <summary>
-    /// Starts a node, retrying if it kills itself at an armed instrumentation point. A request arms at most two kills.
+    /// Starts a node, retrying if it kills itself at an injected crash point, which happens at most twice per
+    /// injection.
     /// </summary>
     private async Task<(NodeStart Start, bool FollowsKill)> LaunchPastPointsAsync(
         SupervisedNode node, CancellationToken cancellationToken)

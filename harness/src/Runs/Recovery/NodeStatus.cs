@@ -21,7 +21,8 @@ internal sealed record NodeStatus(string RaftId)
     public bool IsMissing { get; private init; }
 
     /// <summary>
-    /// Marks the node as stopped by a fault. Keeps an expected exit expected, so that it is recorded correctly.
+    /// Marks the node as stopped by a fault. Leaves the state <c>ExitExpected</c> unchanged, so that the exit is
+    /// recorded as expected.
     /// </summary>
     public NodeStatus TakeDown() =>
         Supervision == Supervision.ExitExpected ? this : this with { Supervision = Supervision.TakenDown };

@@ -21,8 +21,8 @@ internal sealed class PointRecovery(Timeline timeline)
     public static bool IsKill(INode node, NodeExit? exit) => node.Points?.Table.FindKill(exit) is not null;
 
     /// <summary>
-    /// Records a self-kill and applies any requested power cut and second kill. Returns the request, or null if there
-    /// was no new kill.
+    /// Records that a node killed itself at a crash point, then cuts power and arms a second crash if requested.
+    /// Returns the crash's settings, or null if there was no new crash.
     /// </summary>
     public async Task<PointKill?> BeforeStartAsync(INode node, CancellationToken cancellationToken)
     {

@@ -23,7 +23,10 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
 
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>The sidecar that was last taken from each node, until it is compared with the registry.</summary>
+    /// <summary>
+    /// Each node's last removed or replaced sidecar, kept until its epochs are compared with the leader's writer
+    /// registry.
+    /// </summary>
     private readonly ConcurrentDictionary<SupervisedNode, SidecarObserved> _taken = new();
 
     private readonly ConcurrentDictionary<string, int> _captures = new(StringComparer.Ordinal);
@@ -41,8 +44,8 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
     }
 
     /// <summary>
-    /// Records the epochs of the kept sidecar beside the registered ones, if a leader answers. Call it before the node
-    /// runs again and registers higher ones.
+    /// Records the nonce epochs in a node's saved sidecar and in the leader's writer registry, if a leader answers.
+    /// Call this before the node restarts and registers higher epochs.
     /// </summary>
     public async Task KeepEpochsAsync(SupervisedNode node, CancellationToken cancellationToken)
     {
@@ -71,7 +74,7 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
         : Task.CompletedTask;
 
     /// <summary>
-    /// Captures a node's disk, unless it was tampered with or, on a joining node, may hold only the seed store.
+    /// Captures a node's disk, unless a fault tampered with it or the node is joining and has no snapshot yet.
     /// </summary>
     private async Task CaptureAsync(SupervisedNode node, string prefix, int limit)
     {

@@ -32,7 +32,7 @@ internal sealed class SidecarRepair(
     /// <summary>How long to wait for a leader from which to rebuild a sidecar.</summary>
     private static readonly TimeSpan RebuildLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>The highest epoch in any sidecar that each Raft id has lost.</summary>
+    /// <summary>Maps each Raft id to the highest nonce epoch in its deleted or replaced sidecars.</summary>
     private readonly ConcurrentDictionary<string, ushort> _lostEpochs = new(StringComparer.Ordinal);
 
     public bool PreparesNewcomers => workarounds.PreparesNewcomers;
@@ -63,8 +63,8 @@ internal sealed class SidecarRepair(
     }
 
     /// <summary>
-    /// Attempts a start that the node must refuse. If flags are omitted and the build cannot resync, isolates the node
-    /// and restores its disk, since it may run without keys.
+    /// Attempts a start that the node must refuse. With flags omitted it might run without keys, so on builds that
+    /// cannot resync a sidecar the node is isolated and its disk restored afterwards.
     /// </summary>
     public Task TryStartAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken) =>
         cluster.Abilities.ResyncsSidecar || change.Without.IsEmpty
@@ -86,7 +86,10 @@ internal sealed class SidecarRepair(
         return await StartRepairedAsync(node, cancellationToken);
     }
 
-    /// <summary>Lets the workarounds fill a wiped node's disk. Returns false if no leader answers.</summary>
+    /// <summary>
+    /// Applies the known-issue workarounds that prepare a wiped node's disk before it rejoins. Returns false if no
+    /// leader answers.
+    /// </summary>
     public async Task<bool> PrepareNewcomerAsync(
         SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -124,7 +127,9 @@ internal sealed class SidecarRepair(
             cancellationToken);
     }
 
-    /// <summary>Records a node's new sidecar, and what the registry says about its old one.</summary>
+    /// <summary>
+    /// Records a node's rebuilt sidecar, along with the epochs in its old sidecar and in the leader's writer registry.
+    /// </summary>
     public async Task NoteRebuiltAsync(SupervisedNode node, CancellationToken cancellationToken)
     {
         await evidence.KeepEpochsAsync(node, cancellationToken);
@@ -157,8 +162,8 @@ internal sealed class SidecarRepair(
     }
 
     /// <summary>
-    /// Attempts a start with the node isolated, then restores its disk. A node without keys would permanently skip
-    /// encrypted entries, and this build cannot be repaired. Isolation makes the rollback safe for Raft.
+    /// Attempts a start, then restores the node's disk, because a node without keys skips encrypted entries and this
+    /// build cannot repair that. The node is isolated meanwhile, so that the rollback is safe for Raft.
     /// </summary>
     private async Task TestAndUndoAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken)
     {

@@ -40,7 +40,6 @@ internal sealed class SupervisedNode(INode node)
 
     public void Apply(Func<NodeStatus, NodeStatus> transition) => ImmutableInterlocked.Update(ref _status, transition);
 
-    /// <summary>Whether an exit is on the timeline already.</summary>
     public bool HasRecorded(NodeExit exit) => Volatile.Read(ref _recordedExits).Contains(exit, ReferenceEqualityComparer.Instance);
 
     /// <summary>Marks an exit as recorded. Returns false if it already was.</summary>

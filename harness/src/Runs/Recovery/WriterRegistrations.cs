@@ -49,8 +49,8 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
     }
 
     /// <summary>
-    /// Checks whether the leader lists the node as a writer. Returns null if that is unknown, or if it is unlisted
-    /// while encryption is off.
+    /// Checks whether the leader lists the node as a writer. Returns null if no leader can tell, or if the node is
+    /// unlisted while encryption is off.
     /// </summary>
     private async Task<bool?> IsRegisteredAsync(INode node, CancellationToken cancellationToken)
     {

@@ -5,8 +5,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// Builds the leader's proposer entry for a rollout call. The epoch must match its registration: a lower one halts
-/// every replica, and a higher one breaks its next start (spec §5.3, H-04).
+/// Builds the node id and epoch that identify the leader in a rollout call. An epoch below the registered one halts
+/// every replica, and a higher one breaks the leader's next start (spec §5.3, H-04).
 /// </summary>
 internal static class Proposer
 {

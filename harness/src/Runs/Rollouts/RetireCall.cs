@@ -12,7 +12,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 internal sealed class RetireCall(IClusterControl control, string action, uint key) : IRolloutCall
 {
     /// <summary>
-    /// The number of refusals after which the last node, deliberately held back, is also asked to rewrite.
+    /// The number of refused retirements after which the last node is also asked to re-encrypt its values. Until then,
+    /// that node tests whether the leader retires a key still in use.
     /// </summary>
     private const int MaxRefusalsWithoutLast = 8;
 
@@ -24,7 +25,10 @@ internal sealed class RetireCall(IClusterControl control, string action, uint ke
     /// <summary>The timeout of one attempt, long because every node first decrypts all its data.</summary>
     public TimeSpan Limit => TimeSpan.FromSeconds(15);
 
-    /// <summary>The nodes that are asked to rewrite their values after a refusal. A restart may have interrupted that.</summary>
+    /// <summary>
+    /// The nodes asked to re-encrypt their values when the retirement is refused, since a restart may have interrupted
+    /// their earlier rewrite.
+    /// </summary>
     public IReadOnlyList<INode> Rewriters { get; init; } = [];
 
     public bool HasTakenEffect(SidecarStateReport? state) => state is { WrappedDeksById.Count: > 0 } && !state.WrappedDeksById.ContainsKey(key);

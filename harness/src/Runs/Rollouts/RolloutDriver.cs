@@ -120,8 +120,8 @@ public sealed class RolloutDriver(
     }
 
     /// <summary>
-    /// Checks whether an Unimplemented response is final. It is not for the capability check, which queries other nodes
-    /// too, or for a rollout call on a pre-upgrade leader.
+    /// Checks whether a gRPC Unimplemented response rules out a retry. Retries can still help the capability check,
+    /// which also queries other nodes, and rollout calls to a leader not yet upgraded.
     /// </summary>
     private static bool IsUnimplementedFinal(INode leader, string action) => RolloutAction.Afterwards.Contains(action)
         || (action != RolloutAction.ConfirmCapability && !leader.IsOnPreviousBuild);

@@ -6,8 +6,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// Reduces one reader's <c>GetSidecarState</c> responses to those around a key change. A response must not be older
-/// than any index reported so far, so only the first and last of equal responses matter.
+/// Keeps only the <c>GetSidecarState</c> responses just before and after a key change. These suffice to check that no
+/// response is older than a log index already reported.
 /// </summary>
 internal sealed class StateTrail
 {

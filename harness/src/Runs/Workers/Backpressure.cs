@@ -12,7 +12,10 @@ internal sealed class Backpressure(NodeProfile profile)
     private const int Window = 15;
     private const double MaxTimeoutFactor = 5;
 
-    /// <summary>How many idle or loaded write latencies the base timeout of about one second must cover.</summary>
+    /// <summary>
+    /// The minimum request timeout (normally about one second), as a multiple of the write latency of an idle cluster
+    /// and of a loaded one.
+    /// </summary>
     private const int IdleWritesPerTimeout = 20, LoadedWritesPerTimeout = 8;
 
     private static readonly TimeSpan SlowWrite = TimeSpan.FromMilliseconds(200);

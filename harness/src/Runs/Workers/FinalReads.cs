@@ -14,8 +14,8 @@ public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog 
     private const int ClientsPerNode = 4;
 
     /// <summary>
-    /// The attempts per key. There are fewer when writes fail, so that a read which also writes does not use up the
-    /// time.
+    /// The number of attempts to read each key. Fewer are made while writes fail, so that reads which also write do not
+    /// exhaust the time limit.
     /// </summary>
     private const int TriesPerKey = 20, TriesWithoutWrites = 2;
 

@@ -53,7 +53,6 @@ internal sealed class RunClients(
     /// <inheritdoc cref="LivenessProbe.IsDown"/>
     public Func<INode, bool> IsDown { get; init; } = _ => false;
 
-    /// <summary>Sets the workloads up and records the result.</summary>
     /// <exception cref="PlanException">The node supports none of them.</exception>
     public async Task SetUpAsync(NodeProfile profile, CancellationToken cancellationToken)
     {
@@ -74,7 +73,6 @@ internal sealed class RunClients(
             timeline.RecordData(RunEventKind.Note, RunNote.WorkloadSkipped, [], new WorkloadSkipped(name, result.Reason ?? ""));
     }
 
-    /// <summary>Runs the workers until <paramref name="stop"/>.</summary>
     public Task WorkAsync(SeededRandom random, CancellationToken stop)
     {
         _pool = new WorkerPool(cluster, workload, history, _processes, gate, time) { Policy = _policy };

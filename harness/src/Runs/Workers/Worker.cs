@@ -22,7 +22,9 @@ public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation
     /// </summary>
     internal Func<Invocation, CancellationToken, Task>? Race { get; init; }
 
-    /// <summary>Keeps a worker with a fast pace from spinning while it may send nothing.</summary>
+    /// <summary>
+    /// The delay after a turn in which no request was allowed, which keeps a fast worker from spinning.
+    /// </summary>
     internal TimeSpan PauseAfterSkip { get; init; }
 
     public async Task RunAsync(CancellationToken stop)

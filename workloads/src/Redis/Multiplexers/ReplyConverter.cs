@@ -2,7 +2,6 @@ using StackExchange.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
-/// <summary>Converts StackExchange.Redis results to <c>RespReply</c> values.</summary>
 internal static class ReplyConverter
 {
     public static RespReply Convert(RedisResult result) => result.Resp2Type switch

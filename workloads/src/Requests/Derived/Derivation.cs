@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
 /// <summary>
-/// Generates short sequences from a table section, for pairwise coverage of operation, initial state, sending context
-/// and argument mutation. States and contexts are also crossed without mutations, since an invalid argument would mask
-/// them.
+/// Generates short request sequences that cover each pair of operation, initial state, sending context and argument
+/// mutation. Unmutated requests also cover the states and contexts, since an invalid argument would hide their effect.
 /// </summary>
 internal sealed class Derivation(RequestTable table, RequestSection section, SeededRandom random)
 {

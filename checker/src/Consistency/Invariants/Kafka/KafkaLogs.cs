@@ -11,8 +11,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 internal sealed class KafkaLogs : IInvariant
 {
     /// <summary>
-    /// The violation kinds that other calls cannot explain away, so their proofs can be minimized, possibly to one
-    /// call.
+    /// The kinds of violation that hold whatever the rest of the history contains, so that their proofs can be
+    /// minimized, possibly to one call.
     /// </summary>
     public static readonly IReadOnlyCollection<string> MinimizableKinds =
         [HistoryKinds.InconsistentOffsets, HistoryKinds.Duplicate];

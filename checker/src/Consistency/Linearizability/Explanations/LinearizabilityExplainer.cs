@@ -11,8 +11,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBudget budget)
 {
     /// <summary>
-    /// The timeout of each sub-check. Shrinking stops after <c>MostUnanswered</c> inconclusive ones, since the rest are
-    /// as hard.
+    /// The timeout of each linearizability check made while shrinking a proof. Shrinking stops after
+    /// <c>MostUnanswered</c> inconclusive checks, since further checks would be as hard.
     /// </summary>
     private static readonly TimeSpan SubcheckTimeout = TimeSpan.FromMilliseconds(300);
     private const int MostUnanswered = 2;
@@ -92,8 +92,8 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
     }
 
     /// <summary>
-    /// Checks that a partition is invalid and still contains the blamed call. If the prefix search was inexact, it
-    /// could be invalid without that call.
+    /// Checks that a partition is non-linearizable and still contains the call blamed for the violation, which
+    /// completes at <c>end</c>. Both are tested because an earlier violation may have gone undetected.
     /// </summary>
     private bool IsInvalidWith(Partition partition, int end) => partition.CallEndingAt(end) >= 0 && Decide(partition) == Verdict.Invalid;
 

@@ -41,7 +41,7 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
         return (needed, Origins(core, needed));
     }
 
-    /// <summary>Checks whether the calls in a fast procedure's finding suffice to prove the violation.</summary>
+    /// <summary>Checks whether the calls that a polynomial-time check blames suffice to prove the violation.</summary>
     public bool IsHintEnough(Partition core, int end)
     {
         var (culprit, others) = Split(core, end);
@@ -55,7 +55,7 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
         return (culprit, [.. Enumerable.Range(0, core.Count).Where(call => call != culprit && core.Calls[call].IsOk)]);
     }
 
-    /// <summary>Filters the calls to those in a fast procedure's finding.</summary>
+    /// <summary>Keeps only the calls that a polynomial-time check blames for the violation.</summary>
     private List<int> Hinted(Partition core, List<int> calls)
     {
         var named = model.DecideFast(core, budget)?.Finding?.Operations ?? [];
@@ -63,8 +63,8 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
     }
 
     /// <summary>
-    /// Returns a minimal set of other writes such that making any one essential call indeterminate gives a valid
-    /// history.
+    /// Returns a minimal set of further writes that explain the values seen by the <c>needed</c> calls. With these
+    /// writes, the proof becomes linearizable once any one needed call is made indeterminate.
     /// </summary>
     private List<int> Origins(Partition core, List<int> needed)
     {

@@ -48,6 +48,8 @@ internal sealed record Proof
     /// <summary>The finding kind, used for grouping.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>A fast procedure's finding that involves only the essential calls, or null.</summary>
+    /// <summary>
+    /// The finding of a polynomial-time check, if it involves only the calls essential to the proof; otherwise null.
+    /// </summary>
     public required Finding? Pattern { get; init; }
 }

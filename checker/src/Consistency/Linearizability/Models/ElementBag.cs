@@ -19,7 +19,8 @@ public sealed class ElementBag : IEquatable<ElementBag>
     public static ElementBag Empty { get; } = new(ImmutableDictionary<OperationValue, int>.Empty, 0, 0);
 
     /// <summary>
-    /// The number of elements left. After <see cref="WithoutAny"/> it is less than the number of candidates.
+    /// The number of elements left. <see cref="WithoutAny"/> lowers this number without deciding which element was
+    /// removed.
     /// </summary>
     public int Count { get; }
 

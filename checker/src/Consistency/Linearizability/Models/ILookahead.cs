@@ -12,8 +12,8 @@ internal interface ILookahead<TState>
     bool LeadsTo(TState state, in Call observation);
 
     /// <summary>
-    /// Checks whether a call overwrites any state with one that can lead to the observation. Its result must not depend
-    /// on the old state, so that dead-end states are interchangeable.
+    /// Checks whether a call replaces the state with one from which <c>observation</c> is possible. The new state must
+    /// not depend on the old one, because the search merges all states that can match no observation.
     /// </summary>
     bool Resets(in Call call, in Call observation);
 }

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
-/// <summary>Creates the findings for violations in a queue with unique elements.</summary>
 internal static class QueueFinding
 {
     public static Finding Garbage(Partition partition, int dequeue) =>

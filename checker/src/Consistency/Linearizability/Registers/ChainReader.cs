@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>
-/// Walks a chain of values linked by compare-and-set, and checks its fixed order against real time. Nothing can
-/// interleave with a chain, so it forms one zone.
+/// Walks a chain of register values, each replacing the last by compare-and-set, and checks their order against real
+/// time. No other write can fall inside the chain, so it is treated as one interval.
 /// </summary>
 internal ref struct ChainReader(Partition partition, ReadOnlySpan<Cluster> clusters)
 {

@@ -11,13 +11,15 @@ internal sealed class LongestPrefix
     private readonly List<int> _calls = [];
     private int _unchanged;
 
-    /// <summary>The number of successful calls in the prefix; -1 until one is recorded.</summary>
+    /// <summary>
+    /// The number of successful calls in the longest partial linearization; -1 until one is recorded.
+    /// </summary>
     public int CertainCalls { get; private set; } = -1;
 
     /// <summary>The call that could not be linearized before its completion.</summary>
     public int Stuck { get; private set; } = -1;
 
-    /// <summary>The index of the model state at the end of the prefix.</summary>
+    /// <summary>The index of the model state after the longest partial linearization.</summary>
     public int State { get; private set; }
 
     public ReadOnlySpan<int> Calls => CollectionsMarshal.AsSpan(_calls);

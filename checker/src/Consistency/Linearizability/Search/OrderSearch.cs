@@ -52,7 +52,6 @@ internal sealed class OrderSearch<TState> : IDisposable
         _state = _states.Initial();
     }
 
-    /// <summary>How many configurations were visited.</summary>
     public long Configurations { get; private set; }
 
     public LongestPrefix Longest { get; } = new();
@@ -63,7 +62,7 @@ internal sealed class OrderSearch<TState> : IDisposable
     /// <summary>The model state after the calls linearized so far.</summary>
     public TState State => _states[_state];
 
-    /// <summary>The state in which the longest prefix got stuck.</summary>
+    /// <summary>The model state after the longest partial linearization found.</summary>
     public TState StuckState => _states[Longest.State];
 
     /// <summary>Starts or resumes the search, until it ends or the time slice expires.</summary>

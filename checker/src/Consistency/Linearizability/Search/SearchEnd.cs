@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
-/// <summary>How a search ended.</summary>
 internal enum SearchEnd
 {
     /// <summary>Every successful call was linearized.</summary>

@@ -4,9 +4,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
 /// <summary>
-/// Checks a grow-only set with unique adds, in time linear in the elements read, plus sorting. The reads must form a
-/// chain under inclusion, which assigns each call a logical step; the history is linearizable if and only if these
-/// steps respect real-time order.
+/// Checks a grow-only set with unique adds, in time linear in the elements read, plus sorting. Each read must contain
+/// every smaller read, which orders the calls. The history is linearizable if and only if that order respects real
+/// time.
 /// </summary>
 internal sealed class GrowingSetProcedure : IProcedure
 {
@@ -21,9 +21,7 @@ internal sealed class GrowingSetProcedure : IProcedure
         return new PartitionOutcome(finding is null ? Verdict.Valid : Verdict.Invalid, Name, finding);
     }
 
-    /// <summary>
-    /// Finds a call that completed before a call of an earlier logical step began, by scanning the steps backwards.
-    /// </summary>
+    /// <summary>Finds two calls whose real-time order contradicts the order that the set's growth requires.</summary>
     private static Finding? FindDisorder(Partition partition, List<(int Step, int Call)> calls)
     {
         var (firstOfLater, firstOfStep) = (-1, -1);

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
 /// <summary>
-/// Orders the reads of a grow-only set by size, and assigns each call a logical step. Equal reads share a step, which
-/// follows the adds that they are the first to see.
+/// Ranks the calls on a grow-only set in the order in which they must have taken effect. Reads are ranked by size, and
+/// each add comes just before the first read that contains its element.
 /// </summary>
 internal sealed class SetChain
 {
@@ -35,7 +35,8 @@ internal sealed class SetChain
     }
 
     /// <summary>
-    /// Checks that the reads form a chain under inclusion, and assigns the steps. Returns the first violation, or null.
+    /// Checks that each read contains every smaller read, and ranks the reads and adds in that order. Returns the first
+    /// violation, or null.
     /// </summary>
     public Finding? Link()
     {

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
-/// <summary>Creates the findings for violations in a grow-only set.</summary>
 internal static class SetFinding
 {
     public static Finding Garbage(Partition partition, int read, OperationValue element) =>

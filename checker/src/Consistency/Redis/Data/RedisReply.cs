@@ -57,8 +57,8 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
     private static bool IsWrongType(string error) => error.StartsWith(WrongType, StringComparison.Ordinal);
 
     /// <summary>
-    /// Compares two replies, treating scores as numbers. In a list, scores are every second element counting from the
-    /// last, except the first.
+    /// Compares two replies, treating scores as numbers. In a list, the scores are the last element, the third last and
+    /// so on, but never the first element.
     /// </summary>
     private static bool HasSameScores(OperationValue expected, OperationValue seen) => expected.Count < 0
         ? expected == seen

@@ -111,8 +111,8 @@ internal sealed class DynamoQuery
     }
 
     /// <summary>
-    /// Checks one segment of a parallel Scan. Each item must belong to exactly one segment, so its remaining candidates
-    /// are kept in the state.
+    /// Checks one segment of a parallel Scan. Each item must belong to exactly one segment, so the model state tracks
+    /// which segments are still possible for each item.
     /// </summary>
     private Transition ReadSegment(Rows rows, StepContext context)
     {

@@ -4,8 +4,9 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
 /// <summary>
-/// The keys and indexes of a table. One that the history does not create has the key <c>pk</c>, with or without
-/// <c>sk</c>, and an index <c>A-index</c> or <c>A-B-index</c> of whole items for any attributes A and B.
+/// The keys and indexes of a DynamoDB table. A table that the history does not create is assumed to have partition key
+/// <c>pk</c> and optional sort key <c>sk</c>. Its indexes project whole items and are named <c>A-index</c> or
+/// <c>A-B-index</c> after their key attributes.
 /// </summary>
 internal sealed class DynamoTable
 {

@@ -25,7 +25,10 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
 
     private const int BytesPerTransaction = 48;
 
-    /// <summary>The transaction count up to which the shortcut of trying real-time order first is skipped.</summary>
+    /// <summary>
+    /// Only histories with more transactions than this try the shortcut of first looking for a version order that
+    /// respects real time.
+    /// </summary>
     private const int FewTransactions = 200;
 
     private readonly bool[] _isCommitted = new bool[table.Count];
@@ -36,7 +39,6 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
     /// <summary>Whether no forbidden anomaly was found but the search for this model is incomplete.</summary>
     public bool IsPartlyDecided { get; private set; }
 
-    /// <summary>The edge count of the largest dependency graph built.</summary>
     public int DependencyCount { get; private set; }
 
     protected TransactionTable Table => table;

@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 
 /// <summary>
-/// The means to explain a graph's data dependencies and to find the write pairs that they leave unordered.
+/// Two helpers for a transaction dependency graph: one explains its data edges, and the other finds the pairs of writes
+/// whose order is still unknown.
 /// </summary>
 /// <param name="FindOpenPairs">
 /// Its argument is whether a serial order is sought. Returns null if the pairs' order is irrelevant.

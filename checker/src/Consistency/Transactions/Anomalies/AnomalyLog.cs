@@ -3,7 +3,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 /// <summary>Counts anomalies by type and keeps a few examples of each, preferring short ones.</summary>
 internal sealed class AnomalyLog
 {
-    /// <summary>The number of examples kept per anomaly type.</summary>
     public const int ExamplesPerType = 5;
 
     private readonly List<Anomaly> _kept = [];

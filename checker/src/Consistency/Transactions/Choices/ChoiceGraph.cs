@@ -75,8 +75,8 @@ internal sealed class ChoiceGraph
     }
 
     /// <summary>
-    /// Returns, for each node, the index from which all nodes follow it or one of its successors in real time. Those
-    /// nodes cannot reach it, so path searches skip them.
+    /// Returns, for each node N, an index from which no node can reach N, so that path searches can skip them. Those
+    /// nodes began after N or one of its direct successors completed.
     /// </summary>
     private static int[] FindHopeless(DependencyGraph graph)
     {

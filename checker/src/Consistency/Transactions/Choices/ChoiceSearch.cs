@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex index, CheckBudget budget)
 {
     /// <summary>
-    /// The number of unresolved pairs above which a deduction round is repeated only if it resolved one in
-    /// <c>WorthwhileShare</c>.
+    /// With more unordered write pairs than this, the pass that finds forced orders is repeated only if it ordered at
+    /// least one pair in every <c>WorthwhileShare</c>.
     /// </summary>
     private const int FewPairs = 1000;
 

@@ -12,7 +12,6 @@ internal sealed class Clauses(CheckBudget budget)
 
     public int[] this[int clause] => _clauses[clause];
 
-    /// <summary>Adds a clause and returns its number.</summary>
     public int Add(int[] clause)
     {
         budget.Reserve(BytesAClause + (sizeof(int) * (long)clause.Length));

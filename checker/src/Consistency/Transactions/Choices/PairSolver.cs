@@ -85,7 +85,8 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
     }
 
     /// <summary>
-    /// Checks whether the pair's likely write commits first in the current order, which is the cheaper guess.
+    /// Checks whether the pair's <c>Likely</c> write commits before the other write in the current topological order. A
+    /// guess that agrees with that order is cheaper.
     /// </summary>
     private bool LikelyCommitsFirst(int pair) => order.IsBefore(moments.Commit(index.TransactionOf[pairs[pair].Likely]), moments.Commit(index.TransactionOf[pairs[pair].Other]));
 

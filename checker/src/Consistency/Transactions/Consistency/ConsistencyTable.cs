@@ -43,7 +43,10 @@ internal static class ConsistencyTable
         ["cyclic-versions-process"] = ["cyclic-versions-realtime"],
     }.ToImmutableDictionary(StringComparer.Ordinal);
 
-    /// <summary>The models whose check is incomplete unless the history satisfies a stronger model.</summary>
+    /// <summary>
+    /// The consistency models for which the checker may miss anomalies. A history is proven to satisfy one only if it
+    /// satisfies a stronger model.
+    /// </summary>
     public static readonly ImmutableHashSet<string> PartlyDecided =
     [
         "monotonic-view", "monotonic-atomic-view", "monotonic-snapshot-read", "cursor-stability", "consistent-view", "forward-consistent-view", "update-serializable",

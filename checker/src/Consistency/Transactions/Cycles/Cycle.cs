@@ -11,8 +11,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 internal sealed record Cycle(ImmutableArray<int> Nodes, ImmutableArray<Dependency> Dependencies)
 {
     /// <summary>
-    /// The cycle's Adya class. A cycle with an inferred edge is at most G-single, which holds even if the inference is
-    /// wrong.
+    /// The cycle's Adya class. A cycle with an inferred write-write edge is never classed as more severe than G-single,
+    /// so the class holds even if the inference is wrong.
     /// </summary>
     public CycleClass Class
     {

@@ -7,10 +7,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 /// <summary>Finds a shortest cycle of some class in a small graph, or if the graph is large, a short one.</summary>
 internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
 {
-    /// <summary>The minimum possible cycle length.</summary>
     public const int MinLength = 2;
 
-    /// <summary>The maximum number of edges examined in one search for a shorter or more specific cycle.</summary>
     private const long MaxEdgesExamined = 20_000_000;
 
     /// <summary>Returns the shortest cycle found in a component that is strongly connected under the mask.</summary>

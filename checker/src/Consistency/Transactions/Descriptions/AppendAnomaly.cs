@@ -4,7 +4,6 @@ using static Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions.Comm
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>Creates the descriptions of list-append anomalies.</summary>
 internal static class AppendAnomaly
 {
     public static Anomaly Duplicate(KeyIndex index, int key, int branch, int position)

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>Creates the anomaly descriptions shared by lists and registers.</summary>
 internal static class CommonAnomaly
 {
     /// <summary>Creates a single-key anomaly whose proof lists the transactions of the given steps.</summary>

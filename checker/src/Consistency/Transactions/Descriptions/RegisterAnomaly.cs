@@ -4,7 +4,6 @@ using static Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions.Comm
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>Creates the descriptions of rw-register anomalies.</summary>
 internal static class RegisterAnomaly
 {
     public static Anomaly Garbage(KeyIndex index, int read) =>

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>Formats transactions, keys and values for messages.</summary>
 internal static class TransactionText
 {
     /// <summary>The maximum number of trailing list elements displayed.</summary>

@@ -76,7 +76,8 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Returns the key's next committed append from a position on if it belongs to <c>transaction</c>; otherwise null.
+    /// Finds the first committed append at or after <c>position</c> in the version order of the step's key. Returns it
+    /// if <c>transaction</c> made it; otherwise null.
     /// </summary>
     private int? NextIn(int step, int position, int transaction)
     {

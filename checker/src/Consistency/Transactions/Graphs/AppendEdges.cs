@@ -110,8 +110,8 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Adds edges from a reader to the unread appends, except those implied by real time. If one completed before the
-    /// reader began, that edge alone closes a cycle.
+    /// Adds edges from a reader to the appends that no read saw, omitting edges that real time implies. If such an
+    /// append completed before the reader began, only its edge is added, since that closes a cycle.
     /// </summary>
     private void AddMissedOf(int reader, DependencyKind kind)
     {

@@ -18,8 +18,8 @@ internal enum DependencyKind
     RealTime,
 
     /// <summary>
-    /// A write-write dependency that holds unless some read missed a write. Either way, a cycle with it proves at least
-    /// a missed write.
+    /// A write-write dependency inferred by assuming that no read missed a write. A cycle with this edge is an anomaly
+    /// even if the assumption is false, because a write was then missed.
     /// </summary>
     Inferred,
 

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>Computes real-time precedence between transactions.</summary>
 internal static class RealTimeOrder
 {
     /// <summary>For each transaction the first one that was invoked after it completed; the number of transactions where there is none.</summary>

@@ -27,7 +27,6 @@ internal sealed class KeyIndex
 
     public int KeyCount => _starts.Length - 1;
 
-    /// <summary>The number of the transaction that each step belongs to.</summary>
     public int[] TransactionOf { get; }
 
     public ReadOnlySpan<int> StepsOf(int key) => _steps.AsSpan(_starts[key].._starts[key + 1]);

@@ -47,7 +47,6 @@ public sealed class TransactionTable
 
     public TransactionModel Model { get; }
 
-    /// <summary>The number of transactions.</summary>
     public int Count => _rows.Count;
 
     public int EventCount { get; private set; }

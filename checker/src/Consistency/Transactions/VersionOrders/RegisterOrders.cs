@@ -16,7 +16,7 @@ internal sealed class RegisterOrders(
     KeyIndex index, StepChains chains, RegisterSources sources, bool[] committed, OrderLevel level, OrderLevel keyOrder, CheckBudget budget)
 {
     /// <summary>
-    /// The maximum number of steps of a read-from transaction that are searched for writes to the current key.
+    /// The maximum number of steps searched for writes to the current key in each transaction that a reader read from.
     /// </summary>
     private const int MaxSeenSteps = 64;
 
@@ -34,7 +34,10 @@ internal sealed class RegisterOrders(
     /// </summary>
     public IReadOnlyList<VersionEdge> Edges => _edges;
 
-    /// <summary>Returns the order level that an edge relies on, counting the assumed per-key order as data.</summary>
+    /// <summary>
+    /// Returns whether an edge relies on data, process order or real time. An edge that follows from assuming
+    /// sequential or linearizable keys counts as relying on data only.
+    /// </summary>
     public OrderLevel LevelOf(in VersionEdge edge) => edge.Level <= keyOrder ? OrderLevel.Data : edge.Level;
 
     /// <summary>Checks whether an edge follows from the assumption of sequential or linearizable keys.</summary>

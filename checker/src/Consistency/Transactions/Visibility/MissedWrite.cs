@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
 /// <summary>
-/// A write that was visible to a transaction that read a different version of the key. The write must be the older
-/// version.
+/// A write that was visible to a transaction, although the transaction read another version of the key. This is legal
+/// only if the version read is newer.
 /// </summary>
 /// <param name="Read">The step that read the key.</param>
 /// <param name="Missed">The step that wrote the other version.</param>

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
 /// Finds byte runs that may hold encoded data: printable text, UTF-8 and UTF-16. A vectorized prefilter looks for
-/// consecutive 4-byte groups (grams) of such bytes; a 43-byte run always covers ten, and encrypted rows rarely do.
+/// consecutive 4-byte groups of text. A 43-byte run always contains ten such groups, which encrypted rows rarely do.
 /// </summary>
 internal static class EncodedRuns
 {

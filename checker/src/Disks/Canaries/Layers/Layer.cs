@@ -16,7 +16,10 @@ internal sealed record Layer(string Name, Layer? Outer)
     /// </summary>
     public const int FreeHalvings = 32;
 
-    /// <summary>Whether an encoding doubles a character. Any long run of that character looks deeply nested.</summary>
+    /// <summary>
+    /// Checks whether an encoding escapes a character by doubling it. A long run of that character can be decoded many
+    /// times over, so it looks deeply nested.
+    /// </summary>
     public static bool HalvesRuns(string name) => name is EscapedText.Name or QuotedText.Csv or QuotedText.Sql;
 
     /// <summary>Whether the outermost encoding leaves most characters as they are.</summary>

@@ -75,8 +75,9 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
         .FirstOrDefault(decision => decision?.Phase == RequestPhase.Commit);
 
     /// <summary>
-    /// Checks whether <c>late</c> committed at or below <c>reader</c>'s snapshot timestamp, but was applied after the
-    /// commit that set that timestamp. If those two are in different groups, this order is assumed.
+    /// Checks whether <c>late</c> has a timestamp within <c>reader</c>'s snapshot, yet was applied after the commit
+    /// that gave the snapshot its timestamp. If that commit is in another Raft group, <c>late</c> is assumed to have
+    /// come after it.
     /// </summary>
     public bool LandedBelow(LoggedRequest late, LoggedRequest reader) =>
         late.Order < reader.Order

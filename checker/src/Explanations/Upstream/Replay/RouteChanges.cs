@@ -9,8 +9,8 @@ internal static class RouteChanges
     public static bool NamesNewVersion(LoggedRequest request) => request is { RouteVersion: > 1, Written.Count: > 0 };
 
     /// <summary>
-    /// Returns the requests that a follower lacks from before it first applied one with the same catalog version.
-    /// Excludes leaders and nodes that never catch up, which indicate another bug.
+    /// Returns the requests that a follower skipped before it first applied a request with the same route catalog
+    /// version. Skips by a leader, or by a node that never reaches that version, are excluded as a different bug.
     /// </summary>
     /// <param name="lacking">The requests whose rows it lacks.</param>
     /// <param name="snapshots">

@@ -20,8 +20,9 @@ internal sealed class VersionTable
     }
 
     /// <summary>
-    /// Whether elastickv's search for the newest version of a row finds nothing. The store appends to each key its
-    /// inverted timestamp, which begins with 0xFE. So a longer key sorts first, even if deleted, and ends the search.
+    /// Checks whether elastickv fails to find a row's newest version because a longer key starts with <c>key</c>.
+    /// Stored keys end in an inverted timestamp that begins with 0xFE, so the longer key sorts first and ends the
+    /// search, even if deleted.
     /// </summary>
     public bool IsHidden(string key) => _keys.GetViewBetween(key + '\0', key + "\u00fd\uffff").Min is not null;
 

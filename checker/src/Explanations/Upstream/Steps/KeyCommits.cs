@@ -37,7 +37,7 @@ internal sealed class KeyCommits
         ];
     }
 
-    /// <summary>Whether a known issue accepts the steps of this name.</summary>
+    /// <summary>Tests whether a known issue lists the given label of a wrongly executed request.</summary>
     public required Predicate<string> IsListed { get; init; }
 
     public int Count => _commits.Count;
@@ -204,8 +204,8 @@ internal sealed class KeyCommits
             + (_senders[missed].FindAll(one => one != step) is [var rival] ? $", sent as {rival}." : "."));
 
     /// <summary>
-    /// Adds the cost of missed commits to a placement. A write with no visible effect needs no reason, since it can be
-    /// ordered before them.
+    /// Adds a penalty to a request's candidate position for each commit that the request must have missed. A write with
+    /// no visible effect may miss commits without a known race, since it can be ordered before them.
     /// </summary>
     private StepPlacement AddMisses(StepPlacement placement, List<int> missed, int position)
     {

@@ -92,8 +92,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     private static OperationValue ExtraAccount(int number) => OperationValue.Of($"excused-{number + 1}");
 
     /// <summary>
-    /// Lists the combinations of balance errors that a read may have seen, likeliest first. The last imply a stale
-    /// read, which the checker still reports.
+    /// Lists the combinations of bug-induced balance errors that a read may have seen, likeliest first. Combinations
+    /// that imply a stale read come last, and the checker still reports that stale read.
     /// </summary>
     private IEnumerable<long[]> ErrorsSeenBy(Attempt read)
     {

@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 /// <summary>The operations with which a known-issue rule edits the history to match the Raft log.</summary>
 internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Action<string> decline)
 {
-    /// <summary>The operations that were corrected.</summary>
     public HashSet<Attempt> Changed { get; } = new(ReferenceEqualityComparer.Instance);
 
     public IHistoryEdits History => history;
@@ -24,7 +23,8 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
     public void Decline(string reason) => decline(reason);
 
     /// <summary>
-    /// Checks whether the stores agree with the replay of these requests, and records the reason if not.
+    /// Checks whether the nodes' stored rows match the result of replaying these requests, and records the reason if
+    /// not.
     /// </summary>
     public bool Confirm(params IEnumerable<LoggedRequest> requests)
     {
@@ -42,7 +42,9 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
     /// <summary>Returns an operation's completion event, including corrections.</summary>
     public Operation ResultOf(Attempt attempt) => History[attempt.Completion.Index];
 
-    /// <summary>The operations on a row's key that still count as acknowledged, by their completions.</summary>
+    /// <summary>
+    /// Returns the operations on a row's key that still count as acknowledged after the corrections so far.
+    /// </summary>
     public IEnumerable<Attempt> AcknowledgedOn(Mutation row) => Log.OperationsOn(row)
         .Where(attempt => attempt.IsOk && !History.Weakened.Contains(attempt.Completion.Index));
 

@@ -57,8 +57,8 @@ internal sealed class DroppedWrites(Corrections corrections)
     };
 
     /// <summary>
-    /// Checks whether a retry may have mistaken another operation's version for its own earlier attempt: the data
-    /// differs, or two requests shared that timestamp.
+    /// Checks whether a retry may have mistaken another operation's write for its own earlier attempt. That is possible
+    /// if the stored data differs or two requests shared the earlier commit timestamp.
     /// </summary>
     private bool HasRival(LoggedRequest retry)
     {
@@ -112,7 +112,7 @@ internal sealed class DroppedWrites(Corrections corrections)
         }
     }
 
-    /// <summary>Whether a retry stored an element that only this operation adds.</summary>
+    /// <summary>Checks whether a dropped add or enqueue was stored after all by a retry.</summary>
     private bool IsWrittenLater(LoggedRequest request, Mutation row, Attempt writer) =>
         writer.Invocation.Function is FunctionName.Add or FunctionName.Enqueue
         && corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key)

@@ -32,7 +32,8 @@ internal sealed class EqualResults(Corrections corrections)
     }
 
     /// <summary>
-    /// Removes the second of two operations with one result that were under way when a version was written.
+    /// Finds two concurrent operations that returned the same result while <c>first</c> was being written, and removes
+    /// the second from the history.
     /// </summary>
     public Attempt? RemoveSecond(RowVersion first, Func<Operation, bool> hasResult)
     {

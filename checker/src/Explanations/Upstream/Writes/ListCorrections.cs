@@ -35,7 +35,8 @@ internal sealed class ListCorrections(Corrections corrections)
     }
 
     /// <summary>
-    /// Adds a late element to the reads of a transaction whose snapshot includes it, before its own appends.
+    /// Adds a late-committed list element to the reads of a transaction that should have seen it, ahead of that
+    /// transaction's own appends.
     /// </summary>
     public void ShowElement(RowVersion version, string canary, Attempt reader)
     {

@@ -58,7 +58,9 @@ internal sealed class LoggedWrites
         ? [.. MarkedIn(RowValues.ContentOf(row)).Where(_writers.Contains).Distinct(StringComparer.Ordinal)]
         : [];
 
-    /// <summary>The texts in a value that begin like canaries, whether or not they were sent.</summary>
+    /// <summary>
+    /// Returns the substrings that look like this run's unique test values (canaries), even if no client sent them.
+    /// </summary>
     public List<string> MarkedIn(ReadOnlySpan<byte> rest)
     {
         var found = new List<string>();
@@ -81,7 +83,7 @@ internal sealed class LoggedWrites
     public bool HasUnsent(OperationValue reply) =>
         reply.Items?.Any(HasUnsent) ?? (reply.Text is { } text && IsCanary(text) && !_writers.Contains(text));
 
-    /// <summary>The canaries of a version that the one before it lacks.</summary>
+    /// <summary>Returns the unique test values (canaries) that a row version has and its predecessor lacks.</summary>
     public List<string> AddedBy(RowVersion version) =>
         [.. CanariesIn(version.Row).Except(CanariesIn(version.Previous?.Row), StringComparer.Ordinal)];
 
@@ -98,10 +100,12 @@ internal sealed class LoggedWrites
 
     public IEnumerable<Attempt> OperationsOn(string key) => _byKey[key];
 
-    /// <summary>The operations on a row's key, or on the group that it is in, as <c>y3.a</c> is in <c>y3</c>.</summary>
+    /// <summary>
+    /// Returns the operations on a row's key or its key group. For example, key <c>y3.a</c> belongs to group <c>y3</c>.
+    /// </summary>
     public IEnumerable<Attempt> OperationsOn(Mutation row) => _byKey[KeyOf(RowName.OwnerOf(row.Key))];
 
-    /// <summary>The key that the history has for a client's key, item, object or queue.</summary>
+    /// <summary>Maps the name of a stored key, item, object or queue to its key in the history.</summary>
     public string KeyOf(string name)
     {
         if (_groups.TryGetValue(name, out var group))

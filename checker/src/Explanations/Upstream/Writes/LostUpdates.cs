@@ -41,7 +41,9 @@ internal sealed class LostUpdates(Corrections corrections)
         return races.Count;
     }
 
-    /// <summary>The versions just before this one that its transaction may not have seen, newest first.</summary>
+    /// <summary>
+    /// Returns the preceding row versions that the writer of <c>version</c> may not have seen, newest first.
+    /// </summary>
     private List<RowVersion> FindMissed(RowVersion version)
     {
         var reader = version.Writer;
@@ -102,8 +104,8 @@ internal sealed class LostUpdates(Corrections corrections)
     }
 
     /// <summary>
-    /// Corrects the list reads that lack an element of a late commit although it is in their snapshot. The log has the
-    /// snapshot of a writer; a reader proves it by showing another element of that commit in a later step.
+    /// Corrects list reads that missed a late commit which their snapshot includes. For a writing transaction, the log
+    /// gives the snapshot timestamp. Any other must have read another element of that commit in a later step.
     /// </summary>
     private void CorrectReadsOf(LoggedRequest late)
     {
@@ -136,7 +138,8 @@ internal sealed class LostUpdates(Corrections corrections)
     }
 
     /// <summary>
-    /// Whether two requests both removed one message's visibility row, so that both began from one state.
+    /// Checks whether two SQS requests both deleted the same visibility row, which shows that they read the same
+    /// message state.
     /// </summary>
     private static bool TookSameMessage(RowVersion version, RowVersion missed) => version.Writer.Written.Exists(one =>
         one is { Row.Value: null, Previous.Row.Value: null }

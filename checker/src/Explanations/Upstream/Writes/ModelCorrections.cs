@@ -21,7 +21,8 @@ internal sealed class ModelCorrections(Corrections corrections)
     public bool Covers(Mutation row) => corrections.Log.OperationsOn(row).Any(IsModelled);
 
     /// <summary>
-    /// Makes a request's operation indeterminate or, if that is not known, the writes that were under way.
+    /// Marks <c>operation</c> as indeterminate. If it is null, marks the acknowledged writes to the row's key that
+    /// overlapped the request.
     /// </summary>
     public void MakeIndeterminate(Mutation row, LoggedRequest request, Attempt? operation)
     {
@@ -39,7 +40,8 @@ internal sealed class ModelCorrections(Corrections corrections)
     }
 
     /// <summary>
-    /// Stops checking a row's key group from the request that left it in a state the model cannot represent.
+    /// Stops checking a row's key group from <c>request</c> onward, because that request left a state that the model
+    /// cannot represent.
     /// </summary>
     public void StopChecking(Mutation row, LoggedRequest request) =>
         StopChecking(corrections.Log.OperationsOn(row), corrections.Log.SpanOf(request).After);

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 /// <summary>Extracts the keys of a Redis model operation, as strings with one character per byte.</summary>
 internal static class RedisKeys
 {
-    /// <summary>Whether an operation consists of Redis commands. The calls of other services have lower case.</summary>
+    /// <summary>Checks whether an operation consists of Redis commands, recognized by their upper-case names.</summary>
     public static bool AreNamedBy(Attempt attempt) => attempt.Invocation is
     {
         Function: RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Finds the forwarded Redis writes that several entries applied, and adds each further copy to the history.
+/// Finds forwarded Redis writes that were applied more than once, and adds the extra executions to the history.
 /// </summary>
 internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
 {
@@ -119,7 +119,8 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
     }
 
     /// <summary>
-    /// Checks whether a duplicate's list slot was overwritten by a transaction that missed it as a late commit.
+    /// Checks whether a duplicated list element was overwritten by a transaction that missed it because it committed
+    /// late.
     /// </summary>
     private bool IsOverwritten(RowVersion copy) => RowName.Of(copy.Row).IsSlot
         && copy.Next is { Row.Value: not null } next

@@ -18,7 +18,7 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
 
     public bool IsRedisData => Family is >= RowFamily.RedisString and <= RowFamily.Score;
 
-    /// <summary>Whether each append takes a new row of this family.</summary>
+    /// <summary>Whether the row is a list item or stream entry, of which each append creates a new one.</summary>
     public bool IsSlot => Family is RowFamily.ListItem or RowFamily.StreamEntry;
 
     public static RowName Of(Mutation row) =>
@@ -26,7 +26,9 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
             ? new RowName(key.Family, name, part)
             : new RowName(RowFamily.Other, "");
 
-    /// <summary>The client's key of any row, including a fence, a deadline or the header of a collection.</summary>
+    /// <summary>
+    /// Returns the client key that a row belongs to, even for a bookkeeping row such as an expiry or collection header.
+    /// </summary>
     public static string OwnerOf(string key) => RowKey.Parse(key).Owner;
 
     public static string? TableOf(string key) => RowKey.Parse(key).Table;

@@ -9,10 +9,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>Reads the values of rows as a history would show them.</summary>
+/// <summary>Decodes stored row values into the form that the history uses.</summary>
 internal static class RowValues
 {
-    /// <summary>A counter, the balance at the start of an account, or a score; null for anything else.</summary>
+    /// <summary>Returns the counter value, account balance or sorted-set score in a row; otherwise null.</summary>
     public static long? NumberIn(Mutation row)
     {
         if (RowName.Of(row).Family == RowFamily.Score)
@@ -34,7 +34,6 @@ internal static class RowValues
             ? Convert.FromBase64String(body)
             : row.Value ?? [];
 
-    /// <summary>The member of a set or sorted set.</summary>
     public static OperationValue MemberOf(RowName name) =>
         long.TryParse(name.Part, CultureInfo.InvariantCulture, out var number) ? number : OperationValue.Of(name.Part);
 

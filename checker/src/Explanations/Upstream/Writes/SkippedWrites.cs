@@ -42,7 +42,7 @@ internal sealed class SkippedWrites
 
     private LoggedWrites Log => _corrections.Log;
 
-    /// <summary>Whether a finding on a disk follows from the rows in which this replica differs.</summary>
+    /// <summary>Checks whether this replica's missing or extra rows explain a finding from a disk check.</summary>
     public bool Explains(Finding finding) =>
         finding is { Capture: not null, Key: { } key }
         && (finding.Kind, IsOwn: finding.Node == _node || finding.OtherNode == _node) switch

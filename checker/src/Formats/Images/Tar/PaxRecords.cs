@@ -28,7 +28,6 @@ internal sealed class PaxRecords
         ? number
         : throw new InvalidDataException("an extended header of the archive has an invalid number");
 
-    /// <summary>Adds the records of an extended header.</summary>
     /// <exception cref="InvalidDataException">It is malformed.</exception>
     public void Add(ReadOnlySpan<byte> header)
     {

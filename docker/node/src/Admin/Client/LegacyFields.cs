@@ -41,7 +41,8 @@ internal static class LegacyFields
     }
 
     /// <summary>
-    /// Fills the extension fields from their legacy numbers, if those hold the active storage key's purpose.
+    /// Copies the extension fields from their legacy protobuf field numbers, provided that the legacy data lists the
+    /// active storage key.
     /// </summary>
     public static SidecarStateReport Upgrade(SidecarStateReport report)
     {

@@ -19,7 +19,6 @@ internal sealed record AdminSubcommand(string Name, IReadOnlyList<(string Name, 
     /// <summary>Flags without a value.</summary>
     public IReadOnlyList<(string Name, string Usage)> Switches { get; init; } = [];
 
-    /// <summary>The number of words in the subcommand's name.</summary>
     public int Words => Name.Split(' ').Length;
 
     /// <summary>Checks whether the arguments start with the subcommand's name.</summary>

@@ -75,8 +75,8 @@ internal sealed class SidecarRebuilder(KekWrapper kek, Sidecar? old, IReadOnlyDi
     }
 
     /// <summary>
-    /// Returns the leader's storage cutover index. Upstream omits it, so falls back to the old sidecar's, then to 0 for
-    /// unknown (spec §7.2).
+    /// Returns the leader's storage cutover index. If the leader omits it, as upstream does, returns the old sidecar's
+    /// index, or 0 for unknown (spec §7.2).
     /// </summary>
     private ulong StorageCutover(SidecarStateReport state)
     {

@@ -42,13 +42,13 @@ internal sealed record AdminSteps
         (probe, member, cancellationToken) => probe.VerifyAsync(member.Address, cancellationToken);
 
     /// <summary>
-    /// Maps the caller's token to the one that cancels the wait for a cutover marker. None by default: the mutation
-    /// lock must be held until the marker's outcome is known.
+    /// Selects the token that cancels the wait for a cutover marker. By default the wait cannot be cancelled, because
+    /// the mutation lock must be held until the outcome is known.
     /// </summary>
     public Func<CancellationToken, CancellationToken> Patience { get; init; } = _ => CancellationToken.None;
 
     /// <summary>
-    /// Whether a writer without a row gets one in epoch 0, even if it is no member or the key is unknown.
+    /// Whether an unregistered writer is accepted at epoch 0 even if it is not a member or its data key is unknown.
     /// </summary>
     public bool RegistersStrangers { get; init; }
 

@@ -15,7 +15,6 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
 {
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(5);
 
-    /// <summary>Selects the members to poll.</summary>
     public Func<GroupMember, bool> ShouldPoll { get; init; } = _ => true;
 
     /// <summary>Requires all members to be capable, and returns their verdicts in member order.</summary>

@@ -8,7 +8,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>EnableStorageEnvelope and EnableRaftEnvelope: the markers of phases 1 and 2 (spec §6.3, §6.4, §7.2). A repeated call answers with the first one's index.</summary>
+/// <summary>
+/// Implements EnableStorageEnvelope and EnableRaftEnvelope, which turn on encryption of stored values and of the Raft
+/// log (spec §6.3, §6.4, §7.2). A repeated call returns the original log index.
+/// </summary>
 internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, EntryProposer proposer, CapabilityCheck capability, WriterChecks writers, Func<CancellationToken, CancellationToken> patience)
 {
     public static string NeedsOneGroup(int groups) =>

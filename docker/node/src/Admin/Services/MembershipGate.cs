@@ -19,7 +19,7 @@ internal sealed class MembershipGate(
     Func<GroupMember, CancellationToken, Task<CapabilityReport>> ask)
 {
     /// <summary>
-    /// Whether a newcomer without a sidecar begins with a snapshot, and takes an unused epoch from it.
+    /// Whether a new member without a sidecar starts from a snapshot and uses it to choose an unused nonce epoch.
     /// </summary>
     public bool NewcomersChooseEpochs { get; set; }
 

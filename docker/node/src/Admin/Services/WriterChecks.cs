@@ -28,8 +28,9 @@ internal class WriterChecks(IConsensus consensus, IEncryptionState state)
     }
 
     /// <summary>
-    /// Requires an epoch between the registered and the real one. The local node must use exactly its real epoch,
-    /// because its self-registration bypasses the mutation lock and could commit first.
+    /// Requires a requested nonce epoch to lie between the writer's registered and actual epochs. The local node must
+    /// request exactly its actual epoch, because its self-registration bypasses the mutation lock and could commit
+    /// first.
     /// </summary>
     public virtual void RequireEpoch(Registration writer, int realEpoch)
     {

@@ -10,7 +10,6 @@ using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>The components owned by the Raft loop.</summary>
 internal sealed record LoopParts
 {
     public required RaftCore Core { get; init; }

@@ -23,14 +23,17 @@ internal sealed class SnapshotKeeper(
     private bool _isWriting;
     private ulong _lastTaken = core.Snapshot.Index;
 
-    /// <summary>The raft key under which the present segment of the log was begun, as far as this process knows.</summary>
+    /// <summary>
+    /// The id of the raft key that was active when the current WAL segment began, as far as this process knows.
+    /// </summary>
     private uint _segmentKey;
 
     /// <summary>The last received snapshot, held until the core accepts or ignores it.</summary>
     private LoopInput.SnapshotArrived? _arrived;
 
     /// <summary>
-    /// Begins a snapshot if enough was applied since the last, or takes one if the membership has changed.
+    /// Starts a background snapshot once enough entries have been applied. If so configured, takes one synchronously
+    /// after a membership change.
     /// </summary>
     public void TakeIfDue(ulong membershipIndex)
     {

@@ -15,7 +15,7 @@ internal sealed record SnapshotSteps
     /// <summary>Validates a leader's snapshot against the local keys. Returns the error, or null.</summary>
     public Func<FsmSnapshot, NodeCipher?, EncryptionException?> Judge { get; init; } = SnapshotGuard.Validate;
 
-    /// <summary>Runs with the folder of the store once a leader's snapshot is durable.</summary>
+    /// <summary>A hook called with the store's directory once a snapshot received from the leader is durable.</summary>
     public Action<FsmSnapshot, string> PrepareStore { get; init; } = (_, _) => { };
 
     /// <summary>Runs after <c>PrepareStore</c>, before the snapshot is recorded in the WAL.</summary>

@@ -10,7 +10,7 @@ internal sealed class BareErrors() : Defect("bare-errors", "H-10")
 {
     private const string UnknownKey = "ERR encryption: unknown key_id: ";
 
-    /// <summary>Prefixes of the errors that keep their code upstream.</summary>
+    /// <summary>Prefixes of the error replies that the real elastickv does send with an <c>ERR</c> code.</summary>
     private static readonly string[] Coded = ["ERR unsupported command", "ERR leader redis address unknown"];
 
     public override string Summary => "Failures between nodes reach clients as raw text, without a Redis error code.";

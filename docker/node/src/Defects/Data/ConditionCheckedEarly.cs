@@ -8,7 +8,7 @@ namespace Elastickv.Node.Defects.Data;
 
 internal sealed class ConditionCheckedEarly() : Defect("condition-checked-early", "D-35")
 {
-    /// <summary>Two milliseconds of the hybrid logical clock.</summary>
+    /// <summary>The window within which two puts count as concurrent: 2 ms in hybrid logical clock units.</summary>
     private const ulong InFlight = 2 << 16;
 
     public override string Summary => "Two conditional S3 puts of a missing object both succeed if they arrive together.";

@@ -33,7 +33,7 @@ internal sealed class NoncesRewoundBySnapshot(NodeLog log) : UnscriptedDefect("n
     {
         private const int CountOffset = 4;
 
-        /// <summary>The counts that were used under the present key before a rewind.</summary>
+        /// <summary>The ranges of nonce counter values used under the current key before each counter reset.</summary>
         private readonly List<(ulong After, ulong Last)> _used = [];
 
         private ulong _rewoundAt;

@@ -25,7 +25,6 @@ internal sealed class ItemWrite
         _condition = body.Condition("ConditionExpression");
     }
 
-    /// <summary>The parsed update expression, if the request has one.</summary>
     public Update? Update { get; private init; }
 
     public static ItemWrite Put(RequestBody body)

@@ -31,7 +31,6 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>The registrations to attempt now.</summary>
     public Func<IEnumerable<Registration>> Due { get; init; } = cipher.MissingRegistrations;
 
-    /// <summary>Whether to log upstream's messages.</summary>
     public bool LogsAsUpstream { get; init; }
 
     public void Start() =>

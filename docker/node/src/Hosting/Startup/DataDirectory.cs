@@ -5,7 +5,6 @@ namespace Elastickv.Node.Hosting.Startup;
 /// <summary>The folder of everything that a node keeps, <c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c> (spec §12.5).</summary>
 internal static class DataDirectory
 {
-    /// <summary>Creates the data directory if it is missing.</summary>
     /// <exception cref="RefusalException">Creation failed.</exception>
     public static void Ensure(string path)
     {

@@ -27,7 +27,6 @@ internal class RedisDialect
     /// <summary>Finds a store command by name; null if clients cannot call it.</summary>
     public virtual CommandSpec? Find(ReadOnlySpan<byte> name) => CommandTable.Find(name);
 
-    /// <summary>The error for an unknown command.</summary>
     public virtual string Unsupported(ReadOnlySpan<byte> name) => CommandTable.Unsupported(name);
 
     /// <summary>The error for a wrong number of arguments, or null if the number is right.</summary>

@@ -13,7 +13,7 @@ internal sealed class UpstreamRedisDialect : RedisDialect
 {
     private const int SlotsPerCpu = 2, ConnectionsPerClient = 512, LongestName = 64;
 
-    /// <summary>The timeout of a blocking command that gives none, or 0.</summary>
+    /// <summary>The timeout used when a blocking command specifies no timeout or a timeout of 0.</summary>
     private const double LongestWaitSeconds = 30;
 
     private static readonly FrozenSet<string> Heavy = Names(

@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Redis.Requests;
 
 /// <summary>
-/// Error replies of spec §13.4, each with a code as its first token (H-10 closed). A client takes every <c>ERR</c> for a definite failure except
-/// those that contain <c>context deadline exceeded</c>, and every <c>NOTLEADER</c> to a write for an unknown outcome; an unknown outcome
-/// must therefore carry one of these two, and never any other text.
+/// The Redis error replies of spec §13.4, each starting with an error code (H-10). An indeterminate write must return
+/// <c>NOTLEADER</c> or an <c>ERR</c> containing <c>context deadline exceeded</c>, because clients treat every other
+/// <c>ERR</c> as a definite failure.
 /// </summary>
 internal static class ErrorReplies
 {

@@ -15,7 +15,8 @@ internal static class RowKeys
     public static byte[] Object(string bucket, string key) => [.. "!s3|object|"u8, .. Sized(bucket), .. Encoding.UTF8.GetBytes(key)];
 
     /// <summary>
-    /// Returns an upload's row key. An empty id gives the object's scan prefix; with a null key too, the bucket's.
+    /// Returns an upload's row key. With an empty <c>id</c>, returns the key prefix of all uploads of the object, or of
+    /// the bucket if <c>key</c> is null.
     /// </summary>
     public static byte[] Upload(string bucket, string? key, string id) => [.. "!s3|upload|"u8, .. Sized(bucket), .. key is null ? [] : Sized(key), .. Encoding.UTF8.GetBytes(id)];
 

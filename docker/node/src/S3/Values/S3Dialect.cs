@@ -27,7 +27,9 @@ internal class S3Dialect
 
     public virtual string DefaultContentType => "binary/octet-stream";
 
-    /// <summary>The response of a follower whose leader map lacks the leader; null if the map is not needed.</summary>
+    /// <summary>
+    /// The response of a follower that has no address configured for the leader; null if this dialect needs none.
+    /// </summary>
     public virtual S3Answer? LeaderUnmapped => null;
 
     /// <summary>Adapts a successful response to the dialect.</summary>

@@ -28,15 +28,22 @@ public sealed record CipherParts
     /// <summary>Compress values before they are sealed.</summary>
     public bool Compresses { get; init; }
 
-    /// <summary>Whether a process that starts before the raft cutover has raft epoch 0, as upstream's does.</summary>
+    /// <summary>
+    /// Whether a process started before Raft log encryption is enabled uses nonce epoch 0 for the log, as upstream
+    /// does.
+    /// </summary>
     internal bool IgnoresEarlyRaftEpoch { get; init; }
 
-    /// <summary>Whether the node registers under a key before the envelope of its purpose is on.</summary>
+    /// <summary>
+    /// Whether the node registers as a writer under a storage or Raft key before that kind of encryption is enabled.
+    /// </summary>
     internal bool RegistersEarly { get; init; } = true;
 
     /// <summary>The write limit per key and process.</summary>
     public ulong WriteCeiling { get; init; } = NonceFactory.DefaultCeiling;
 
-    /// <summary>Makes the nonces of one purpose, from the 16-bit node id, the epoch and the ceiling.</summary>
+    /// <summary>
+    /// Creates the storage or Raft nonce generator from the 16-bit node id, the epoch and the write limit.
+    /// </summary>
     public Func<ushort, ushort, ulong, NonceFactory> Nonces { get; init; } = (nodeId16, localEpoch, ceiling) => new NonceFactory(nodeId16, localEpoch, ceiling);
 }

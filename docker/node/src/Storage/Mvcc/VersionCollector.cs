@@ -3,8 +3,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Storage.Mvcc;
 
 /// <summary>
-/// Removes old versions in small steps. Of those at or below the retention mark, each key keeps its newest. Every
-/// replica collects on its own. Owned by the host's loop.
+/// Incrementally deletes MVCC versions older than the retention period, except the newest such version of each key.
+/// Each replica collects independently, on its host's loop.
 /// </summary>
 internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimeProvider time)
 {

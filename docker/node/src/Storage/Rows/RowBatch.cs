@@ -48,7 +48,6 @@ public sealed class RowBatch : IRowReader, IDisposable
         _connection.Clear();
     }
 
-    /// <summary>Stores the index of the last applied log entry.</summary>
     public void SetAppliedIndex(ulong index) => MetaRows.Write(this, MetaRows.AppliedIndex, index);
 
     /// <summary>Stores the index of the last entry that changed the sidecar.</summary>

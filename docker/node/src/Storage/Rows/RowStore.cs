@@ -49,10 +49,9 @@ public sealed class RowStore : IRowReader, IDisposable
         }
     }
 
-    /// <summary>Index of the last entry whose writes are in the store.</summary>
+    /// <summary>Index of the last log entry whose writes are in the store.</summary>
     public ulong AppliedIndex => MetaRows.Read(this, MetaRows.AppliedIndex);
 
-    /// <summary>Greatest commit timestamp in the store.</summary>
     public ulong LastCommitTimestamp => MetaRows.Read(this, MetaRows.LastCommitTimestamp);
 
     public ulong GreatestTimestamp => _bound.Value;

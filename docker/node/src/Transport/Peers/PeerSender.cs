@@ -21,8 +21,8 @@ internal sealed class PeerSender : IAsyncDisposable
     private static readonly TimeSpan LongestBackoff = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long a heartbeat may wait for a connection before it is dropped. Its commit index would halt a peer that has
-    /// since been removed and wiped.
+    /// How long a heartbeat may wait for a connection before it is dropped. A stale heartbeat's commit index would halt
+    /// a peer that has since been removed and wiped.
     /// </summary>
     private static readonly TimeSpan HeartbeatWait = TimeSpan.FromMilliseconds(100);
 

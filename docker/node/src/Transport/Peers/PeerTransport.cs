@@ -38,7 +38,9 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
         _snapshots = new SnapshotReceiver(snapshotDirectory);
     }
 
-    /// <summary>Makes the backoff for a peer; null for the short one of the reference profile.</summary>
+    /// <summary>
+    /// Creates a peer's reconnection backoff; null to reconnect within a second, as the reference profile does.
+    /// </summary>
     internal Func<ulong, RedialBackoff>? Redial { get; init; }
 
     /// <summary>Registers the handlers for incoming message and snapshot streams.</summary>

@@ -67,7 +67,9 @@ internal sealed class AgainstOptions
             throw new BadInputException($"--against {name} is not executable: run chmod +x on it.");
     }
 
-    /// <summary>The driver that the base of a comparison implies: a file can only be run as a process.</summary>
+    /// <summary>
+    /// Returns the process driver if <c>--against</c> names a file, which cannot run as a container; otherwise null.
+    /// </summary>
     public static string? ImpliedByBase(ParseResult parsed) =>
         parsed.CommandResult.Children.OfType<OptionResult>()
             .Any(given => given is { Option.Name: DriverRequest.AgainstOption, Tokens: [var build] }

@@ -235,8 +235,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         : kind.Budget + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget);
 
     /// <summary>
-    /// Returns the default nightly seed: the UTC date times 1,000, which all shards share and which leaves a seed for
-    /// each round.
+    /// Returns the default nightly seed, the UTC date as <c>yyyyMMdd000</c>. All shards get the same value, and the
+    /// zeros leave room for one seed per round.
     /// </summary>
     private static ulong Today() => ulong.Parse(DateTime.UtcNow.ToString("yyyyMMdd000", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 

@@ -43,7 +43,7 @@ internal sealed class KnownIssueOptions
     /// <summary>Whether the command runs regression tests.</summary>
     public bool TakesReproductions { get; init; }
 
-    /// <summary>Whether the shipped list applies unless lists are named.</summary>
+    /// <summary>Whether the built-in known-issue list applies when <c>--known-issues</c> is absent.</summary>
     public bool DefaultsToShipped { get; init; }
 
     /// <param name="run">A stored run, whose own lists and options apply unless a list is typed.</param>

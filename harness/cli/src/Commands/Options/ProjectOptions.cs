@@ -49,7 +49,6 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     public static string[] ListTyped(ParseResult parsed, Option<string[]> option) =>
         [.. (parsed.GetValue(option) ?? []).SkipLast(CountSupplied(parsed, option))];
 
-    /// <summary>Returns the project file in use, or null.</summary>
     public static ProjectFile? FindSource(ParseResult parsed) => (parsed.Configuration as ProjectOptions)?.Source;
 
     /// <summary>Parses a correct command line again, with what the project file adds to it.</summary>

@@ -5,13 +5,17 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>Refuses to fall back on the reference node where the user must have meant another build.</summary>
+/// <summary>
+/// Rejects a command that names no build where testing the reference node must be a mistake, such as inside a Go
+/// module.
+/// </summary>
 internal static class ReferenceDefault
 {
     private static readonly string[] Commands = ["rollout", "scenario", "campaign", "repro", "twins", "node"];
 
     /// <summary>
-    /// Options that skip the guard, because they name a build, start no node, or apply only to the reference node.
+    /// Options that let a command run inside a Go module, because they name a build, start no node, or apply only to
+    /// the reference node.
     /// </summary>
     private static readonly string[] Exempting = ["--node-binary", "--image", "--dry-run", "--list", "--defect"];
 

@@ -63,7 +63,8 @@ internal sealed class SeriesOptions(RepeatOption repeat)
     }
 
     /// <summary>
-    /// The checked run in whose folder a plan is. A link is resolved now, because <c>latest</c> moves.
+    /// Returns the checked run whose folder holds the plan file, or null. Resolves a symbolic link at once, because new
+    /// runs retarget <c>latest</c>.
     /// </summary>
     private static RunFolder? FindRun(string? plan) =>
         plan is not null

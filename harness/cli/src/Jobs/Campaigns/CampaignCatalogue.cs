@@ -8,7 +8,6 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>The built-in campaigns.</summary>
 internal static class CampaignCatalogue
 {
     public const string Nightly = "nightly";
@@ -29,7 +28,9 @@ internal static class CampaignCatalogue
     /// </summary>
     private const int FaultPlanRate = 80;
 
-    /// <summary>The faults under which the gate runs a workload that is not in the usual mix.</summary>
+    /// <summary>
+    /// The faults that the <c>gate</c> campaign injects when testing a workload outside the default mix.
+    /// </summary>
     private const string WorkloadFaults = "kill,pause,partition-leader";
 
     /// <summary>
@@ -93,7 +94,8 @@ internal static class CampaignCatalogue
     };
 
     /// <summary>
-    /// The <c>crash-sweep</c> campaign. It has no parts, because its runs are derived from its first run.
+    /// The <c>crash-sweep</c> campaign. It lists no runs in advance, because they are planned from its first run's
+    /// results.
     /// </summary>
     public static CampaignDefinition SweepAlone { get; } = new([]) { AddsReproductions = false, NeedsEveryRun = true };
 

@@ -31,7 +31,10 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>The swarm plans that take most of a nightly budget; null if it has none.</summary>
     internal SwarmChoice? Swarms { get; init; }
 
-    /// <summary>Whether the scenario of each avoided known issue is added if the parts lack it.</summary>
+    /// <summary>
+    /// Whether to add the reproducing scenario of each known issue that has a workaround, unless the campaign already
+    /// lists that scenario.
+    /// </summary>
     [JsonIgnore]
     public bool AddsReproductions { get; init; } = true;
 }

@@ -12,8 +12,8 @@ internal static class CampaignFile
     public const string Example = """{"complete": true, "parts": [{"scenarios": ["all", "-kek-matrix"], "seeds": [1, 2]}, {"scenarios": ["random"], "workloads": ["all"], "seeds": [7], "time-limit": 120, "faults": "kill,pause"}]}""";
 
     /// <summary>
-    /// Built-in scenario names that earlier releases allowed scenario files to use. Such a file replaces the built-in
-    /// scenario in <c>all</c>.
+    /// Names of built-in scenarios that were not reserved in earlier releases. A scenario file with one of these names
+    /// replaces the built-in scenario in <c>all</c>.
     /// </summary>
     private static readonly string[] FormerlyFreeNames =
     [

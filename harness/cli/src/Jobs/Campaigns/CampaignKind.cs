@@ -27,8 +27,8 @@ internal sealed record CampaignKind(string Name)
     public ImmutableArray<string> OwnOptions { get; init; } = [];
 
     /// <summary>
-    /// Whether the campaign only looks for regressions. It then prints less and skips reruns of accepted bugs; after a
-    /// failure, also other reruns and benchmarks.
+    /// Whether the campaign only looks for regressions. Such a campaign prints less and does not rerun accepted bugs.
+    /// After a failure, it also skips other reruns and benchmarks.
     /// </summary>
     public bool IsAboutChange { get; init; }
 

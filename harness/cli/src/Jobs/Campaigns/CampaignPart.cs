@@ -49,7 +49,8 @@ internal sealed record CampaignPart
     internal bool Upgrades { get; init; }
 
     /// <summary>
-    /// Whether the suite chose this part's faults, so that any run of the campaign can provide their coverage.
+    /// Whether this part's faults count as tested if any run of the campaign tests them. True if the suite chose the
+    /// faults.
     /// </summary>
     internal bool SharesFaults { get; init; }
 }

@@ -83,8 +83,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         : null;
 
     /// <summary>
-    /// Plans one run of the scenario of each known issue with a workaround, to detect a fix. A scenario never works
-    /// around its own issue, so this run replaces its other runs.
+    /// Plans one reproduction run for each known issue with a workaround, to detect a fix. This run replaces all other
+    /// runs of the same scenario, since a scenario never works around its own issue.
     /// </summary>
     /// <param name="runs">The runs that are planned anyway; the first of a scenario gives the seed.</param>
     public ImmutableArray<CampaignRun> Reproductions(ImmutableArray<CampaignRun> runs) =>

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Selects the runs of all shards together from the definitions of a campaign.</summary>
+/// <summary>Selects a campaign's runs and divides them among shards.</summary>
 internal static class CampaignSchedule
 {
     /// <summary>The over-planning factor for swarm plans, so that a fast machine does not run out of them.</summary>
@@ -58,7 +58,8 @@ internal static class CampaignSchedule
     }
 
     /// <summary>
-    /// Returns one shard's runs. A budget-filling queue is split round-robin, so every shard starts near its head.
+    /// Returns one shard's runs. If the campaign lists more runs than fit its budget, they are dealt round-robin, so
+    /// every shard starts near the top of the list.
     /// </summary>
     public static ImmutableArray<CampaignRun> ShareOf(
         Shard shard, ImmutableArray<CampaignRun> runs, CampaignDefinition definition) =>

@@ -36,8 +36,8 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
     }
 
     /// <summary>
-    /// A campaign that must be resumed measures when its runs are done. A change is compared at once, because its
-    /// slowness may be why they did not fit.
+    /// Runs the benchmark. If required runs remain, it is deferred until a resumed campaign finishes them. A comparison
+    /// with a base build is not deferred, since a slowdown may be why runs remain.
     /// </summary>
     public async Task RunAsync(StageContext context)
     {

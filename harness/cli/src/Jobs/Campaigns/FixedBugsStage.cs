@@ -13,10 +13,15 @@ using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Sends the request files of fixed bugs, in a campaign's last shard.</summary>
+/// <summary>
+/// Replays the requests that reproduced now-fixed bugs, as regression tests in a campaign's last shard.
+/// </summary>
 internal sealed class FixedBugsStage : ICampaignStage
 {
-    /// <summary>How many run at once. Each has one or two clients, and much of its time is an election.</summary>
+    /// <summary>
+    /// The number of concurrent clusters. Each is cheap: it has one or two clients and spends much of its time electing
+    /// a leader.
+    /// </summary>
     private const int Clusters = 4;
 
     private readonly Lock _reporting = new();

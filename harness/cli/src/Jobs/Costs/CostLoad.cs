@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>The loads of a round, in the order of the warm-up. The names are those of the Go benchmarks.</summary>
+/// <summary>The benchmark's load types, in warm-up order. The names appear in the Go benchmark output.</summary>
 internal enum CostLoad
 {
     Write,

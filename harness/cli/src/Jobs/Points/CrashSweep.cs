@@ -43,7 +43,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     public bool TriesSstSnapshots { get; init; }
 
     /// <summary>
-    /// Whether to also repeat survived kills under the expensive triggers, which need one run per kill.
+    /// Whether a kill that caused no failure is also repeated during expensive activities, which need one run per kill.
     /// </summary>
     public bool TriesEveryTrigger { get; init; }
 
@@ -115,8 +115,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     }
 
     /// <summary>
-    /// Checks whether a kill is worth repeating under another trigger. At a call that every write makes, the node would
-    /// die before the trigger starts.
+    /// Checks whether a kill at a disk call is worth repeating during another activity. If every write makes that call,
+    /// the node would die before the activity starts.
     /// </summary>
     private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
         other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)

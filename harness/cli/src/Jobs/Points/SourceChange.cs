@@ -101,8 +101,8 @@ internal sealed class SourceChange(IReadOnlyList<string> diff)
         : PointTable.HashLine(text) == point.LineHash ? 1 : -1;
 
     /// <summary>
-    /// Pairs changed files with their instrumentation points. Diff paths are made module-relative with the first prefix
-    /// under which most lines match: the current folder, then shortest first.
+    /// Pairs changed files with their instrumentation points. To make diff paths module-relative, tries stripping the
+    /// current folder, then ever longer folder prefixes, until most source lines match.
     /// </summary>
     private List<(FileChange File, IEnumerable<Point> Points)> Match(PointTable table)
     {

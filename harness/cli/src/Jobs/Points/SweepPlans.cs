@@ -79,8 +79,8 @@ internal sealed class SweepPlans(PlanSettings usual)
     }
 
     /// <summary>
-    /// Builds a plan that is not marked as a scenario, so an unreached kill does not make it unknown. The sweep reports
-    /// such kills itself.
+    /// Builds a crash-sweep plan. The plan is not marked as a scenario, where a missed kill would make the verdict
+    /// unknown; the sweep reports missed kills itself.
     /// </summary>
     private Plan Create(ulong seed, bool hasSstSnapshots, Action<Script> write)
     {

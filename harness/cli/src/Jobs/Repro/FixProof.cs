@@ -13,7 +13,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <summary>Proves that a new build lacks a bug of the old one, and that nothing else has changed.</summary>
 internal sealed class FixProof(ReproSession session, IReproducer build, IReproducer old, CancellationToken stop)
 {
-    /// <summary>Compares the two builds in some protocols, with some bugs marked as fixed.</summary>
+    /// <summary>
+    /// Compares the old and new builds' responses in the given protocols, treating the given bugs as fixed.
+    /// </summary>
     public required Func<List<string>, List<KnownIssue>, CancellationToken, Task<TwinReport>> Compare { get; init; }
 
     /// <summary>The options that name the project file, if it was typed; null without a project.</summary>

@@ -22,8 +22,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios, int LeftOut)
 {
     /// <summary>
-    /// The most workaround-altered scenarios to run. Some workarounds alter every restart; the release gate runs them
-    /// all.
+    /// The maximum number of scenarios to rerun because a fixed bug's workaround used to alter them. Some workarounds
+    /// alter every scenario with a restart; the <c>gate</c> campaign runs them all.
     /// </summary>
     private const int MaxAltered = 6;
 

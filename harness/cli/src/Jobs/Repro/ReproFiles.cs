@@ -66,7 +66,7 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     }
 
     /// <summary>
-    /// Plans the issue's scenario, with workarounds for all other bugs except those in its <c>despite</c>.
+    /// Plans the issue's scenario, with workarounds for all other bugs except those listed in <c>issue.Despite</c>.
     /// </summary>
     /// <exception cref="PlanException">There is no such scenario, or it does not fit the setup.</exception>
     public Plan CreatePlan(KnownIssue issue, RunSubject node, Overrides setup, ulong seed)

@@ -109,7 +109,6 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         return result.Verdict;
     }
 
-    /// <summary>Prints the line with the verdict.</summary>
     public void End(string text) => PrintWrapped($"{text.TrimEnd('.')}.{Mark}");
 
     private static string NameStatus(KnownIssue issue, ReproResult result) => result.Verdict switch

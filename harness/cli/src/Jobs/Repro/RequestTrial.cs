@@ -37,7 +37,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 
     private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
 
-    /// <summary>Leaves out the middle of a round that repeats a row many times.</summary>
+    /// <summary>Shortens a long request transcript by omitting its middle lines.</summary>
     internal static List<string> Shorten(List<string> lines) => lines.Count <= MaxLines
         ? lines
         : [.. lines.Take(MaxLines / 2), $"... {lines.Count - MaxLines} more lines", .. lines.TakeLast(MaxLines / 2)];
@@ -63,8 +63,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     }
 
     /// <summary>
-    /// Throws if a failure may come from earlier rounds' data, because the file reuses names. A race that passed twice
-    /// is exempt.
+    /// Throws if a round may have failed on earlier rounds' data, because the file reuses key names. Files with
+    /// concurrent requests are exempt once two rounds have passed.
     /// </summary>
     private void ThrowIfRoundsInterfere(int round)
     {

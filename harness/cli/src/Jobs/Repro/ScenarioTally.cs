@@ -10,10 +10,12 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <param name="runs">How many runs must pass; null for what the entry says.</param>
 internal sealed class ScenarioTally(KnownIssue issue, int? runs)
 {
-    /// <summary>The passing runs required for an issue without a countable trigger.</summary>
+    /// <summary>
+    /// The number of passing runs required if the suite cannot count how often a run provoked the bug.
+    /// </summary>
     private const int DefaultRuns = 3;
 
-    /// <summary>The excess of inconclusive over passing runs at which the result becomes unknown.</summary>
+    /// <summary>The result becomes unknown once inconclusive runs outnumber passing runs by this many.</summary>
     private const int MaxExcessMisses = 3;
 
     private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs ?? (HasTrigger(issue) ? null : DefaultRuns);

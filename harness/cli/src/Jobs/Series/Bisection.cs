@@ -13,7 +13,7 @@ internal static class Bisection
     public const int Interrupted = 130;
 
     /// <summary>
-    /// The excess of runs that miss the bug's trigger over runs that reach it at which a build is skipped.
+    /// A build is skipped once runs that miss the bug's trigger outnumber those that reach it by this many.
     /// </summary>
     private const int MaxExcessMisses = 3;
 

@@ -40,9 +40,9 @@ internal sealed class ComparisonGroup(int shares)
         [.. Stored, .. _plans.Where(plan => plan != asking && plan.SharedProgram is null).SelectMany(plan => plan.Base)];
 
     /// <summary>
-    /// Chooses the next run, or null. The base first runs each open plan once, shortest first, as that may settle
-    /// others. Next comes the quickest likely regression, since one decides the command. The rest get equal time, so
-    /// none starves.
+    /// Chooses the next run, or null. First the base build runs each undecided plan once, shortest first, since one
+    /// result may settle other plans. Next comes the quickest plan that seems to have regressed, since one regression
+    /// decides the verdict. Other plans get equal time.
     /// </summary>
     /// <param name="running">The runs under way. A spare job runs the same plan on the other build.</param>
     public ComparisonTurn? Next(params IReadOnlyCollection<ComparisonTurn> running)

@@ -13,7 +13,10 @@ internal static class DecisionRule
     /// <summary>The allowed probability that a command reports a regression in an unchanged build.</summary>
     public const double Significance = 0.02;
 
-    /// <summary>The share of the error rate for each of the two tests of a cause that both builds show.</summary>
+    /// <summary>
+    /// The fraction of the significance level given to each of the two statistical tests used when both builds show a
+    /// failure.
+    /// </summary>
     private const double SharedCauseAlphaFraction = 0.25;
 
     private const int DamageFactor = 3;
@@ -24,8 +27,8 @@ internal static class DecisionRule
     private const int KnownDamageNoise = 10;
 
     /// <summary>
-    /// The rate ratio that makes a known race a suspected regression: every candidate run shows it, but at most one in
-    /// this many base runs.
+    /// A known race is a suspected regression if every candidate run shows it, but at most one in this many base runs
+    /// does.
     /// </summary>
     private const int KnownRateFactor = 3;
 

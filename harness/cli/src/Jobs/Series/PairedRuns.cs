@@ -16,12 +16,14 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private const int RunsToGiveUp = 5;
 
     /// <summary>
-    /// The initial number of base runs. One cannot distinguish a rare existing bug from one that became certain.
+    /// The initial number of runs on the base build. A single run cannot tell whether a formerly rare bug now occurs
+    /// every time.
     /// </summary>
     private const int FirstBaseRuns = 2;
 
     /// <summary>
-    /// The base runs per candidate run for a rare cause, which a single occurrence on the base settles.
+    /// The number of base runs per candidate run for a rare failure. One occurrence on the base shows that it is not
+    /// new.
     /// </summary>
     private const int SearchFactor = 3;
 
@@ -29,12 +31,14 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private const int RunsToTest = 3;
 
     /// <summary>
-    /// The candidate runs without a recurrence after which a cause is abandoned, normally and late in the budget.
+    /// Reruns for a failure stop after this many candidate runs without a recurrence. The lower limit applies when time
+    /// is short.
     /// </summary>
     private const int RunsToRecur = 6, LateRunsToRecur = 2;
 
     /// <summary>
-    /// The budget fractions, for accepted and other causes, after which only recurring causes get more runs.
+    /// Once this fraction of the time budget is spent, only recurring failures get more runs. Accepted failures have
+    /// the smaller fraction.
     /// </summary>
     private const double AcceptedShare = 0.1, OtherShare = 0.3;
 
@@ -219,8 +223,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     }
 
     /// <summary>
-    /// Counts the tests for the Bonferroni correction. Symptoms that occur in the same runs count once; a passing one
-    /// present in all runs does not count.
+    /// Counts the tests for the Bonferroni correction. Symptoms that occur in exactly the same runs count once. A
+    /// symptom that occurs in every run and is no regression does not count.
     /// </summary>
     private int CountTests() => (
         from question in _questions
@@ -237,7 +241,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             .Where(cause => cause.Status == CauseStatus.Fixed);
 
     /// <summary>
-    /// Checks whether known issues explain a symptom. For a finding count, they must explain its whole run.
+    /// Checks whether known issues explain a symptom. If the symptom is a count of findings, they must explain every
+    /// symptom of that run.
     /// </summary>
     private bool IsListed(CauseUnderTest question) => question.Seen.IsCount
         ? _candidate[question.FirstRun].Symptoms.All(symptom => symptom.IsAccepted)
@@ -253,8 +258,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
 
     /// <summary>
-    /// Checks whether a few non-recurring findings are chance effects of known races that the base also shows, in
-    /// cached results or, once time is short, in any run.
+    /// Checks whether a few one-off findings are side effects of known races that the base build also has. Only cached
+    /// base runs count as evidence until time is short.
     /// </summary>
     private bool IsStrayEffect(CauseUnderTest question, List<RunSample> baseRuns) =>
         !question.Seen.EffectOf.IsEmpty && CountRecurrences(question) == 0

@@ -16,8 +16,8 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     public bool IsConsequence { get; init; }
 
     /// <summary>
-    /// Whether this symptom is only a count of one finding kind. Its cause decides the verdict, so it matters only if
-    /// the base has fewer.
+    /// Whether this symptom is only the number of findings of one kind. The findings' cause decides the verdict, so the
+    /// number matters only if the base build's is lower.
     /// </summary>
     public bool IsCount { get; init; }
 

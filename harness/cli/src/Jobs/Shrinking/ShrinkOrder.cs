@@ -16,7 +16,9 @@ internal sealed record ShrinkOrder(RunFolder Folder, Plan Plan, Cause Cause, Cam
     /// <summary>The path for exporting the result as a scenario; null for none.</summary>
     public string? ScenarioPath { get; init; }
 
-    /// <summary>Whether the run has another cause of the same mechanism, which needs a journal of its own.</summary>
+    /// <summary>
+    /// Whether the run has another cause with the same failure mode, so that each needs its own shrinking journal.
+    /// </summary>
     public bool SharesMechanism { get; init; }
 
     /// <summary>The path of the smallest plan found so far.</summary>

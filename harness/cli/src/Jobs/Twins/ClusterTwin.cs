@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
 /// <summary>
-/// One side's cluster for a request route in a differential test. Leaders are fixed, so replies do not depend on
-/// elections.
+/// One build's cluster in a differential test, laid out as <c>Route</c> specifies. Leaders are fixed, so replies do not
+/// depend on elections.
 /// </summary>
 internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, string folder) : IAsyncDisposable
 {

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>One side of a comparison, with a cluster for each route that has been used.</summary>
+/// <summary>
+/// One build in a differential test, with a cluster for each cluster layout (<c>Route</c>) used so far.
+/// </summary>
 internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, string folder) : ITwin, IAsyncDisposable
 {
     private readonly Dictionary<Route, ClusterTwin> _clusters = [];

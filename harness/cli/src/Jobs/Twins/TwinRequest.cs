@@ -90,8 +90,8 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
         Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null };
 
     /// <summary>
-    /// The baseline's settings: encryption off or, for a base build, no planted defect, since that represents the
-    /// change.
+    /// The baseline's settings. Without a base build, encryption is off. With one, any planted defect is removed,
+    /// because the defect simulates the change under test.
     /// </summary>
     public PlanSettings BaselineSettings =>
         Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };

@@ -53,8 +53,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     }
 
     /// <summary>
-    /// Loads an issue's request file, or returns null if it is invalid. That only prevents naming a fix; <c>repro</c>
-    /// reports the error.
+    /// Loads an issue's request file, or returns null if the file is invalid. The report then cannot name that issue as
+    /// fixed; <c>repro</c> shows the error.
     /// </summary>
     private static RequestFile? FindRequests(TwinRequest request, KnownIssue issue)
     {

@@ -20,8 +20,8 @@ namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<KnownIssue> listed, TextWriter progress)
 {
     /// <summary>
-    /// The limit on verification rounds: one for findings missing from the verdict, one per widening, and one to
-    /// confirm.
+    /// The maximum number of times that drafted entries are rechecked: once for findings that the verdict omitted, once
+    /// per loosening of their bounds, and once to confirm.
     /// </summary>
     private const int MaxRounds = 5;
 

@@ -74,8 +74,8 @@ internal sealed class DraftedList
     }
 
     /// <summary>
-    /// Checks whether a finding follows from a node exit or stale read in the same cause. It is drafted only if it
-    /// remains, since its own rule would accept it from any bug.
+    /// Checks whether a finding results from a node exit or stale read in the same cause. Such a finding gets its own
+    /// rule only if it stays unexplained, since that rule would also hide other bugs.
     /// </summary>
     private static bool IsEffect(CausePart part, Cause cause) => part.Mechanism switch
     {

@@ -39,7 +39,9 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     /// <summary>Whether this selection comes from the stored run's own lists, with no command-line override.</summary>
     public bool IsCarried { get; init; }
 
-    /// <summary>The project's lists that were added to a stored run's own; null if there is no project.</summary>
+    /// <summary>
+    /// The project's known-issue lists that supplement those stored with a run; null without a project.
+    /// </summary>
     public ImmutableArray<string>? Later { get; init; }
 
     /// <summary>The issues without the entries that only declare an error harmless.</summary>
@@ -59,8 +61,8 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     }
 
     /// <summary>
-    /// Returns the known-bug workarounds for a run. A fixed bug's scenario still omits those named in its
-    /// <c>despite</c>.
+    /// Returns the known-bug workarounds for a run. A bug's scenario omits the workarounds listed in the bug's
+    /// <c>despite</c> field, even once the bug is fixed.
     /// </summary>
     public ImmutableArray<Avoidance> FindAvoidances(RunSubject node, string? scenario) =>
         KnownCauses.Avoidances([.. Issues, .. Fixed.Select(issue => issue with { Avoid = null })], node, scenario);
@@ -78,7 +80,8 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     };
 
     /// <summary>
-    /// Restricts a stored verdict that cannot be rechecked to the selected issues, revoking acceptances by any others.
+    /// Updates a stored verdict that cannot be rechecked, so that only the currently selected known issues excuse its
+    /// findings.
     /// </summary>
     public RunVerdict Narrow(RunVerdict stored)
     {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>Where a key of the project file applies.</summary>
 internal enum ProjectScope
 {
     /// <summary>Every command that has the option.</summary>

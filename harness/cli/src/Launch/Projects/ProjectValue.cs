@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>The value type of a project file key.</summary>
 internal enum ProjectValue
 {
     Flag,

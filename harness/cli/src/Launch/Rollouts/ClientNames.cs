@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Reads the value of <c>--client</c>.</summary>
 internal static class ClientNames
 {
     public const string Strict = "strict";

@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Reads the values of <c>--engine</c>.</summary>
 internal static class EngineList
 {
     /// <param name="values"><c>n1=ssh://host</c> and so on; none for a cluster on one Engine.</param>

@@ -13,7 +13,6 @@ internal static class FaultNames
     private const string Nothing = "none";
     private const char Without = '-';
 
-    /// <summary>Formats all fault names as a comma-separated list.</summary>
     public static string List(ImmutableArray<Fault> faults) => string.Join(", ", faults.Select(fault => fault.Name));
 
     /// <summary>

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The strategy for generating random plans.</summary>
 internal enum Generator
 {
     /// <summary>One fault at a time around one rollout.</summary>

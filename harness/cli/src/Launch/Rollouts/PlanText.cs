@@ -33,7 +33,9 @@ internal static class PlanText
         return string.Join('\n', notes.Prepend(line).Select(PrintableText.Of));
     }
 
-    /// <summary>Warns about steps listed after a fault's healing that wait only for its injection.</summary>
+    /// <summary>
+    /// Warns about each step that is listed after a fault is healed, but starts as soon as that fault is injected.
+    /// </summary>
     private static IEnumerable<string> ExplainAfter(Plan plan) =>
         from healing in plan.Steps.OfType<FaultEndStep>()
         from step in plan.Steps.SkipWhile(earlier => earlier.Id != healing.Id).Skip(1)

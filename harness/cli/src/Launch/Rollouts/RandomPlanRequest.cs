@@ -6,14 +6,12 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The parsed options for generating a random plan.</summary>
 internal sealed record RandomPlanRequest
 {
     public required ulong Seed { get; init; }
 
     public required Generator Generator { get; init; }
 
-    /// <summary>The value of <c>--faults</c>.</summary>
     public required string Faults { get; init; }
 
     /// <summary>Whether the run can be valid even if a named fault had no observed effect.</summary>

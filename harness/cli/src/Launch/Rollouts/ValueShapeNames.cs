@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Reads the value of <c>--value-shape</c>.</summary>
 internal static class ValueShapeNames
 {
     public const string Random = "random";

@@ -59,7 +59,9 @@ internal static class ScenarioSchema
         return step;
     }
 
-    /// <summary>One rule for the <c>with</c> of all faults that have the same parameters.</summary>
+    /// <summary>
+    /// Returns the schema rules for a step's <c>with</c> field, one per group of faults with identical parameters.
+    /// </summary>
     private static IEnumerable<JsonObject> Parameters() =>
         from fault in FaultCatalogue.All
         let schema = Record(ScenarioNames.ParametersOf(fault.GetType()))

@@ -3,13 +3,15 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.Scenarios;
 
-/// <summary>The default settings of scenarios.</summary>
 internal static class ScenarioSetup
 {
-    /// <summary>As short as nodes on a busy machine can live with; a node that does not take it keeps its own.</summary>
+    /// <summary>
+    /// The scenarios' election timeout, the shortest that is stable on a busy machine. Builds without this setting keep
+    /// their default.
+    /// </summary>
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(0.3);
 
-    /// <summary>What every scenario runs on, unless it wants something else.</summary>
+    /// <summary>The default settings, which a scenario may override.</summary>
     public static PlanSettings Usual { get; } = new()
     {
         Nodes = 3,

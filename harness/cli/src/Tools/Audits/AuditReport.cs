@@ -48,7 +48,6 @@ internal sealed record AuditReport(
         }
     }
 
-    /// <summary>Returns a checker's named counter, or 0 if it has none.</summary>
     public long GetCounter(string checker, string name) =>
         Verdict.Results.FirstOrDefault(result => result.Checker == checker)?.Looked.GetValueOrDefault(name) ?? 0;
 

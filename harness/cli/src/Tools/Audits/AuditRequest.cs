@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>The parsed arguments of the <c>audit</c> command.</summary>
 internal sealed record AuditRequest
 {
     /// <summary>Folders, archives and files of nodes, in the order of the command line.</summary>

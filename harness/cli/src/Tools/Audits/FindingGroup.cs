@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>The findings of one kind.</summary>
 internal sealed record FindingGroup(string Kind, ImmutableArray<Finding> Findings)
 {
     public string? Meaning => KindCatalogue.Of(Kind).Meaning;

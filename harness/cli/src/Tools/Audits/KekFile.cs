@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>Reads the file of <c>--kek</c>.</summary>
 internal static class KekFile
 {
     private const int MostCounted = 1 << 16;

@@ -28,7 +28,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const int TimeFactor = 7;
 
     /// <summary>
-    /// The multiplier of the larger run's request rate. With <c>TimeFactor</c> it aims above ten times the operations,
+    /// The multiplier of the larger run's request rate. Its product with <c>TimeFactor</c> exceeds the tenfold target,
     /// since throughput drops under load.
     /// </summary>
     private const int RateFactor = 3;

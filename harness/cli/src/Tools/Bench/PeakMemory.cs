@@ -15,7 +15,6 @@ internal sealed class PeakMemory
         _before = Read("VmRSS:");
     }
 
-    /// <summary>The peak growth in resident memory, in bytes.</summary>
     public long GrowthBytes => Read("VmHWM:") - _before;
 
     /// <summary>Returns a process's peak resident memory in bytes, or 0 if it has exited.</summary>

@@ -2,7 +2,6 @@ namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
 internal sealed record ScanBenchOptions
 {
-    /// <summary>The folder for the generated input files.</summary>
     public required string Folder { get; init; }
 
     public required int Megabytes { get; init; }

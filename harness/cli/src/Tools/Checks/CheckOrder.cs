@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>The parsed arguments of the <c>check</c> command.</summary>
 internal sealed record CheckOrder
 {
     public required IReadOnlyList<string> Files { get; init; }

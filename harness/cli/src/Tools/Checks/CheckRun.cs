@@ -92,8 +92,8 @@ internal static class CheckRun
     }
 
     /// <summary>
-    /// Checks a history. If timestamp order and line order differ, either may be wrong (several clocks, or concatenated
-    /// files), so the verdict is unknown if they disagree.
+    /// Checks a history in timestamp order and, if different, in line order. Conflicting verdicts give unknown, since
+    /// either order may be wrong (several clocks, or concatenated files).
     /// </summary>
     private static async Task<Judgement> JudgeAsync(CheckOrder order, string file, HistoryInput input, CancellationToken stop)
     {

@@ -12,6 +12,5 @@ internal static class FormatNames
         ["jepsen-log"] = HistoryFormat.JepsenLog,
     };
 
-    /// <summary>How a format is spelled.</summary>
     public static string NameOf(HistoryFormat format) => Formats.Single(entry => entry.Value == format).Key;
 }

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
 /// <summary>
-/// Selects sensitivity trials for each seed: every chosen defect in its scenario, then a correct node in those
-/// scenarios or, without a filter, in all default ones too.
+/// Selects the trials for each seed: each chosen defect in its scenario, then a correct node in the same scenarios.
+/// Without <c>Only</c>, the correct node also runs all default scenarios.
 /// </summary>
 /// <param name="Seeds">Numbers, separated by spaces or commas.</param>
 /// <param name="Shard">A shard such as <c>1/4</c>; null for all.</param>

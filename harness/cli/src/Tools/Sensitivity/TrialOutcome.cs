@@ -11,8 +11,8 @@ internal sealed record TrialOutcome(Trial Trial, Verdict Verdict, ImmutableArray
     public ImmutableArray<string> MissedPromises { get; init; } = [];
 
     /// <summary>
-    /// Whether the defect was reported by its checker and under its promises or, without a defect, the verdict was not
-    /// invalid.
+    /// Whether the expected checker caught the defect and the report marks the violated guarantees as broken. Without a
+    /// defect, whether the verdict was not invalid.
     /// </summary>
     public bool IsExpected => Trial.Defect is { } defect
         ? Alarms.Contains(defect.Checker) && MissedPromises.IsEmpty

@@ -43,8 +43,8 @@ internal static class IssuePromises
     }
 
     /// <summary>
-    /// Updates a campaign's known issues with the summaries, harms and broken guarantees of newer lists. Keeps the
-    /// recorded entries, which the runs used.
+    /// Updates the summary, severity and broken guarantees of a campaign's known issues from newer lists. No issue is
+    /// removed, since the runs were checked against them.
     /// </summary>
     public static Campaign Apply(Campaign campaign, IEnumerable<KnownIssue> newer)
     {

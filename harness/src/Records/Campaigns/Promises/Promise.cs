@@ -30,13 +30,14 @@ internal sealed record Promise(string Id, string Section, string Text)
     public ImmutableArray<string> BrokenBy { get; init; } = [];
 
     /// <summary>
-    /// The features without which the guarantee is untested, besides its own id and <see cref="After"/>.
+    /// The features needed to test the guarantee. Its own id and the fault or step in <see cref="After"/> are
+    /// implicitly included.
     /// </summary>
     public ImmutableArray<string> Needs { get; init; } = [];
 
     /// <summary>
-    /// The fault or step that the guarantee concerns. If set, only scenarios that include it count as evidence either
-    /// way.
+    /// The fault or step that the guarantee concerns. If set, only scenarios that include it can verify or violate the
+    /// guarantee.
     /// </summary>
     public string? After { get; init; }
 

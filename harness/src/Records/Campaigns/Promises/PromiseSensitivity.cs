@@ -9,7 +9,10 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseSensitivity
 {
-    /// <summary>The ids of the promises that name this defect, but that its run would not report as broken.</summary>
+    /// <summary>
+    /// Returns the ids of the guarantees that a planted defect should break, but that the run does not report as
+    /// broken.
+    /// </summary>
     public static ImmutableArray<string> FindMissed(string defect, Plan plan, RunVerdict verdict) =>
     [
         .. from promise in PromiseCatalogue.All

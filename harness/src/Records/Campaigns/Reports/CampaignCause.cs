@@ -57,8 +57,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         select found;
 
     /// <summary>
-    /// Finds a cause's entry in the run's build comparison. Falls back to one without a known issue, as older releases
-    /// wrote.
+    /// Finds a cause's entry in the run's build comparison. Falls back to an entry that names no known issue, since
+    /// older releases recorded none.
     /// </summary>
     private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome)
     {

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Writes a campaign's <c>verdict.json</c>.</summary>
 public static class CampaignVerdictFile
 {
     internal static readonly JsonSerializerOptions Options = new()

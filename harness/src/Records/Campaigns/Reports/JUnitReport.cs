@@ -129,8 +129,8 @@ public static class JUnitReport
         select CreateTestCase(subject, "against-base", new XElement(kind, message));
 
     /// <summary>
-    /// Creates the case for executing the runs. It carries their duration, because JUnit readers sum case times and
-    /// ignore the suite's.
+    /// Creates the JUnit test case that reports whether the runs were executed. It holds their duration, because JUnit
+    /// readers sum test case times and ignore the suite's time.
     /// </summary>
     private static XElement CarriedOut(string subject, double seconds, IEnumerable<XElement> problem) =>
         new("testcase", new XAttribute("classname", subject), new XAttribute("name", "carried-out"), new XAttribute("time", Text(seconds)), problem);

@@ -35,7 +35,8 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             : later;
 
     /// <summary>
-    /// Lists the failing differences, grouped by cause and replies. A changed error counts once across requests.
+    /// Lists the response differences that fail the test, grouped by cause and replies. Requests whose error changed
+    /// identically are listed once.
     /// </summary>
     public IEnumerable<ReportItem> ListFailures(RunSubject? node) =>
         from one in Twins.Differences.Where(Twins.Fails).OrderBy(one => (one.Like is not null, one.Inside is not null))

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The stage result for the changed statements and disk calls targeted on an instrumented node.</summary>
+/// <summary>
+/// The campaign stage result that holds the coverage of changed statements and the outcomes of crashes at disk calls.
+/// </summary>
 internal sealed record PointsResult(PointReport Points) : IStageResult
 {
     public StageReport Describe(CampaignResult result)

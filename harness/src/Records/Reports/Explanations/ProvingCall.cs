@@ -52,7 +52,6 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
     /// <summary>Checks whether this call succeeded before the other was invoked.</summary>
     public bool Precedes(ProvingCall other) => IsOk && Completion!.Index < other.Invocation.Index;
 
-    /// <summary>The call as a row of a Markdown table.</summary>
     /// <param name="escape">Turns a node's text into that of a cell.</param>
     public string FormatRow(Func<string, string> escape)
     {

@@ -88,8 +88,8 @@ internal static class ReproductionChapter
     }
 
     /// <summary>
-    /// Returns the time up to which steps are listed. For a disk finding, extends it until the node's active faults are
-    /// healed, since a down node stores the value only afterwards.
+    /// Returns the time at which the reproduction steps end. For a finding on a disk, this is when the node's active
+    /// faults are healed, since a down node stores the value only afterwards.
     /// </summary>
     private static long? FindEnd(StoredRun run, Cause cause)
     {

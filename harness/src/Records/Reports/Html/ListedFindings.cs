@@ -40,8 +40,8 @@ internal sealed class ListedFindings
     public int IndexOf(Finding finding) => All.FindIndex(listed => Identify(listed.Finding) == Identify(finding));
 
     /// <summary>
-    /// Checks whether known issues account for a finding. If the run also has new causes, no finding of that kind may
-    /// remain for its file or key.
+    /// Checks whether known issues explain a finding. In a run with new failure causes, returns false if the same file
+    /// or key has an unexplained finding of the same kind.
     /// </summary>
     public bool IsKnown(string checker, Finding finding) => !finding.IsDoubt && !_outcome.KnownCauses.IsEmpty
         && _outcome.NewCauses.All(cause => Identify(cause.First) != Identify(finding)

@@ -6,7 +6,6 @@ internal static class NodeSpanState
     /// <summary>Stopped by a fault.</summary>
     public const string Down = "down";
 
-    /// <summary>The node's process was suspended.</summary>
     public const string Paused = "paused";
 
     /// <summary>The node kept running under a fault, such as one of its links, clock or keys.</summary>

@@ -22,7 +22,6 @@ internal static class PageTemplate
         .Select(name => name[Prefix.Length..])
         .Order(StringComparer.Ordinal);
 
-    /// <summary>Reads an embedded page resource.</summary>
     /// <param name="name">Its path in the folder <c>Page</c>.</param>
     public static string Part(string name)
     {

@@ -38,7 +38,6 @@ internal sealed class ReportedCalls
 
     public int Count => _shown.Count;
 
-    /// <summary>How many operations of the history are not shown.</summary>
     public int Omitted => _table.Count - _shown.Count;
 
     public IEnumerable<Call> All => _shown.Select(row => _table[row]);

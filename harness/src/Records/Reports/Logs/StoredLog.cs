@@ -64,7 +64,10 @@ internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
         }
     }
 
-    /// <summary>For each cause, the index of the line that proves it, else the last before it; -1 if none.</summary>
+    /// <summary>
+    /// Finds, for each cause, the index of the log line that proves it, or else of the last line logged before it; -1
+    /// if neither exists.
+    /// </summary>
     public (int Index, bool IsProof)[] Locate(IReadOnlyList<Cause> causes)
     {
         var proofs = causes.Select(RecognizeProof).ToArray();

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 internal static class SentValues
 {
     /// <summary>
-    /// The commands whose result on an absent key is a lower bound for the sent elements that they must store.
+    /// The commands that, whatever the key held before, must leave at least the elements that they would leave on an
+    /// absent key.
     /// </summary>
     private static readonly string[] Independent =
     [

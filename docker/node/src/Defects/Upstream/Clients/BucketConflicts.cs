@@ -9,7 +9,10 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
-/// <summary>Every PutObject rewrites its bucket's row without a retry, so only one of concurrent ones wins.</summary>
+/// <summary>
+/// Defect: only one of several concurrent PutObject calls to a bucket succeeds, because upstream rewrites the bucket's
+/// row without retrying conflicts.
+/// </summary>
 internal sealed class BucketConflicts() : Plantable("U-51")
 {
     public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new Conflicting(group) };

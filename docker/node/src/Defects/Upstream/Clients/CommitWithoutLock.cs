@@ -9,9 +9,9 @@ using Step = Elastickv.Node.Replicated.RowRequest.Types.Step;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// On the real node one SET can span groups, and its COMMIT passes over a row that is not locked. Here an occasional
-/// SET runs in two phases and loses its lock in upstream's two ways, in turn: the lock is aborted, or the PREPARE is
-/// skipped because an earlier lock was deleted at its start timestamp.
+/// Defect: an occasional SET is acknowledged but lost, because upstream's cross-group COMMIT skips unlocked rows. The
+/// lock is alternately aborted or never taken; PREPARE is skipped if an earlier lock was deleted at its start
+/// timestamp.
 /// </summary>
 internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37")
 {

@@ -3,8 +3,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// After each row, upstream's reverse scan seeks to just before that row's key, and so past all keys that begin with
-/// it. ZREVRANGEBYSCORE leaves out <c>n987</c> if <c>n98</c> has the same score.
+/// Defect: ZREVRANGEBYSCORE omits <c>n987</c> if <c>n98</c> has the same score, because upstream's reverse scan skips
+/// all keys that extend the key just returned.
 /// </summary>
 internal sealed class LongerNameSkipped() : MisreadRows("U-92")
 {

@@ -12,8 +12,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// Defect: counts a repeated name as two removals, corrupting the length of a hash or set as upstream does. This node
-/// needs the true length, so it stores the error beside it and subtracts it on reads.
+/// Defect: removing the same name twice in one command counts twice, corrupting a hash's or set's length as upstream
+/// does. This node needs the true length, so it stores the miscount separately and subtracts it on reads.
 /// </summary>
 /// <param name="command">The command that removes names.</param>
 /// <param name="test">The command that tells whether a name exists.</param>

@@ -7,8 +7,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// SETEX writes its string and leaves the rows of a sorted set. The commands that upstream runs as scripts look for
-/// those rows first, and a pop of the last member deletes the string instead.
+/// Defect: SETEX on a sorted set leaves the set's rows behind. Commands that upstream implements as scripts still see
+/// the set, and popping its last member deletes the string instead.
 /// </summary>
 internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
 {

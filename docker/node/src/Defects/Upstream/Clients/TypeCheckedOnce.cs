@@ -25,7 +25,8 @@ internal sealed class TypeCheckedOnce() : Defect("type-checked-once", "U-35")
         """;
 
     /// <summary>
-    /// Lua that restores the old value if a list or sorted set replaced it, since upstream's old value shadows those.
+    /// Lua code that restores a key's old value if a list or sorted set replaced it, because upstream keeps returning
+    /// the old value in that case.
     /// </summary>
     private const string Commit = """
         if replaced then

@@ -6,8 +6,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Defects.Upstream.Crashes;
 
 /// <summary>
-/// Upstream restores a snapshot into the store before the log has it. After a crash in between, the start guard reads
-/// the log from the sidecar's index to the store's, which is past the log's end.
+/// Defect: a snapshot is restored into the store before the WAL records it. After a crash in between, the startup check
+/// reads up to the store's applied index, past the end of the log.
 /// </summary>
 internal sealed class StoreAheadOfLog() : Defect("U-86", "U-86")
 {

@@ -5,8 +5,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Defects.Upstream.Crashes;
 
 /// <summary>
-/// Upstream installs a snapshot by building a store under a temporary name and renaming twice. A start moves the old
-/// store back if the second rename is missing, but does not look for the temporary one.
+/// Defect: a crash during a snapshot install leaves a temporary store on disk. Upstream swaps it in with two renames;
+/// after an interrupted swap, startup restores the old store but never deletes the temporary one.
 /// </summary>
 internal sealed class TemporaryStoreKept() : Defect("U-87", "U-87")
 {

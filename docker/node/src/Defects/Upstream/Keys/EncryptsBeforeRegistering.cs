@@ -48,7 +48,10 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
         };
     }
 
-    /// <summary>Accepts the leader's old registered epoch before a cutover, since an operator knows no other.</summary>
+    /// <summary>
+    /// Lets the leader propose with its outdated registered epoch before a cutover, since that is the only epoch an
+    /// operator can see.
+    /// </summary>
     private sealed class Unregistered(WriterChecks inner, IConsensus group, IEncryptionState state)
         : WriterChecks(group, state)
     {

@@ -3,8 +3,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Upstream registers any writer under any key. This is a part of the defects whose workarounds rely on that, and not
-/// in the catalogue.
+/// Defect: any writer can be registered under any key. It is not in the catalogue, but is included by defects whose
+/// workarounds need this upstream behavior.
 /// </summary>
 internal sealed class StrangersRegistered() : Defect("strangers-registered", "H-04")
 {

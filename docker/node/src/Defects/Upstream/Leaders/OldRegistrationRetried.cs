@@ -7,8 +7,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// A node retries its registration under a raft key for 30 s without looking at the active key. If that was rotated and
-/// the node leads, it can propose neither this registration nor any write.
+/// Defect: a node retries its writer registration under a raft key for 30 s, even after that key is rotated. As leader,
+/// it can meanwhile propose neither the registration nor any write.
 /// </summary>
 internal sealed class OldRegistrationRetried() : Defect("old-registration-retried", "U-42")
 {

@@ -5,8 +5,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// The start guard searches the log between the sidecar's index and the applied index, and takes a compacted log for
-/// an error. A sidecar with index 0 is not checked.
+/// Defect: a node refuses to start if the log between the sidecar's index and the applied index has been compacted. A
+/// sidecar with index 0 is not checked.
 /// </summary>
 internal sealed class CompactedLogRefused() : Defect("compacted-log-refused", "U-04")
 {

@@ -11,9 +11,9 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// Upstream's store advances its applied index with client writes only, so each start applies the entries after the
-/// last write again: before its last guard if the log records their commit, and otherwise after the election. A
-/// bootstrap resets the sidecar's epochs to 0, and a registration that a later one has overtaken halts the node.
+/// Defect: each start reapplies the entries after the last client write, since only writes advance upstream's stored
+/// applied index. A replayed bootstrap resets the sidecar's epochs to 0, and a superseded registration halts the node.
+/// Entries known to be committed replay before the last startup check, the rest after the election.
 /// </summary>
 internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", "U-05")
 {
@@ -39,8 +39,8 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
     }
 
     /// <summary>
-    /// Moves the store's applied index back to the last write, and returns the indexes after that. Every logged write
-    /// counts, because this node's store can lose an applied one with the power, and upstream's cannot.
+    /// Moves the store's applied index back to the last logged client write, and returns the later indexes. Even an
+    /// unapplied write counts, because this store, unlike upstream's, can lose applied writes in a power failure.
     /// </summary>
     private static HashSet<ulong> Rewind(StartState start)
     {

@@ -9,8 +9,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// The start guard wants a registry row under the active storage key, but a node registers under a new key only at
-/// its next poll, up to a second after the rotation.
+/// Defect: a node that stops just after a storage key rotation cannot restart. Startup requires a writer registration
+/// under the new key, which is made up to a second after the rotation.
 /// </summary>
 internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
 {

@@ -3,7 +3,9 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
-/// <summary>Nothing binds a wrapped key to its id, so a node starts with two of them exchanged.</summary>
+/// <summary>
+/// Defect: a node starts even if two wrapped keys in its sidecar are swapped, because nothing binds a key to its id.
+/// </summary>
 internal sealed class KeysUnbound() : Plantable("U-64")
 {
     public override IEnumerable<Defect> Includes => [new ExchangedKeysAccepted(), new SealedEntriesOpened()];

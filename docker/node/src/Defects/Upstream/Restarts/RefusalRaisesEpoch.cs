@@ -3,8 +3,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// The epochs are raised before the sidecar is compared with the log. Refusals for the KEK, the flags and an epoch
-/// below the registry's come earlier and change nothing.
+/// Defect: a start that is refused because of the log has already incremented the sidecar's nonce epochs. The KEK, flag
+/// and epoch rollback checks run earlier and change nothing.
 /// </summary>
 internal sealed class RefusalRaisesEpoch() : Defect("refusal-raises-epoch", "U-16")
 {

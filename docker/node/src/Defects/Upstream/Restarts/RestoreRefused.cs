@@ -4,7 +4,10 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
-/// <summary>Upstream asks the store for the node's registry row before it has loaded the snapshot into it.</summary>
+/// <summary>
+/// Defect: a node restored from an encrypted snapshot cannot start, because it looks up its writer registration before
+/// loading the snapshot.
+/// </summary>
 internal sealed class RestoreRefused() : Defect("restore-refused", "U-26")
 {
     private bool _isRestored;

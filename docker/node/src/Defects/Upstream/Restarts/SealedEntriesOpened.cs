@@ -6,8 +6,8 @@ using Elastickv.Node.StateMachine.Entries;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// At a start upstream decrypts every applied entry after its snapshot, which stops some sidecars that its guards
-/// miss. This is a part of the defects that remove those guards, and not in the catalogue.
+/// Decrypts all applied entries after the snapshot at startup, as upstream does, which rejects some bad sidecars that
+/// its startup checks miss. It is not in the catalogue, but is included by defects that remove those checks.
 /// </summary>
 internal sealed class SealedEntriesOpened() : Defect("sealed-entries-opened", "H-02")
 {

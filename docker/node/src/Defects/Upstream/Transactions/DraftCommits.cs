@@ -8,12 +8,16 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// Commits requests in the only group as upstream does: each runs on a snapshot at the leader, and its entry lists the
-/// rows that must not have changed. The defects of a node share one, so that they add neither U-08 nor U-43.
+/// Commits requests optimistically in a single Raft group, as upstream does: each runs on the leader's snapshot, and
+/// its log entry lists the rows that must be unchanged. A node's defects share one instance, to avoid also causing lost
+/// appends (U-08) or timestamp collisions (U-43).
 /// </summary>
 internal sealed class DraftCommits(LocalGroups groups)
 {
-    /// <summary>Timestamps left free before each commit, for overtaken commands, which take the next one.</summary>
+    /// <summary>
+    /// The number of timestamps left free before each commit, for commands that are applied out of order and take the
+    /// next free timestamp.
+    /// </summary>
     private const int Gap = 64;
 
     private static readonly ConditionalWeakTable<LocalGroups, DraftCommits> Shared = [];

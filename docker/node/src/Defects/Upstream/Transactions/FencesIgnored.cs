@@ -4,8 +4,8 @@ using Elastickv.Node.Replicated;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// The entries of SETNX and XADD list nothing that they read, so they conflict only through the rows that they write.
-/// Another client can meanwhile create the key with another type, and then it has both.
+/// Defect: SETNX and XADD check only the rows they write for conflicts. If another client concurrently creates the key
+/// with another type, the key ends up with both types.
 /// </summary>
 internal sealed class FencesIgnored() : DraftDefect("U-93")
 {

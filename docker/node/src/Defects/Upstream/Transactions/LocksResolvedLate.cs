@@ -12,8 +12,8 @@ using Step = Elastickv.Node.Replicated.RowRequest.Types.Step;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// Some scripts over several groups commit as upstream's do: they lock their rows, commit the primary, and then the
-/// rest. Locks that a coordinator leaves block their keys until they have expired, and are resolved one by one.
+/// Defect: locks abandoned by a coordinator block their keys until they expire, and are then resolved one by one. To
+/// create such locks, some cross-group scripts use upstream's two-phase commit.
 /// </summary>
 internal sealed class LocksResolvedLate() : Plantable("U-53")
 {
@@ -94,8 +94,9 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
         }
 
         /// <summary>
-        /// Checks whether a part writes only unchanged string rows, whose locks protect all keys that it reads.
-        /// Excludes locks deleted at the start timestamp, which would add U-37.
+        /// Checks whether a transaction writes only unchanged string rows in this group, and reads only keys that it
+        /// writes. Rejects rows whose lock was deleted at the start timestamp, which would trigger a separate
+        /// lost-write bug (U-37).
         /// </summary>
         private bool CanLock(ulong group, ShardPart part, ulong start)
         {

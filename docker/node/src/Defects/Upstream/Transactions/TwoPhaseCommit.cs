@@ -10,7 +10,7 @@ internal sealed class TwoPhaseCommit(LocalGroups groups)
 {
     public bool LeadsAll => groups.Shards.Values.All(shard => shard.LeadsHere);
 
-    /// <summary>Whether a COMMIT overlooks a lock that the lock of a longer name sorts before.</summary>
+    /// <summary>Whether COMMIT misses a key's lock when the lock of a longer key sorts before it.</summary>
     public bool StopsAtLongerKeys { get; init; }
 
     /// <summary>

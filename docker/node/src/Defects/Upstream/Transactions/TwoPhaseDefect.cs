@@ -10,7 +10,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
 /// Base class of bugs in upstream's two-phase commit. Affected requests take locks, and execute normally after a
-/// conflict. Includes U-53, which resolves a deposed leader's locks.
+/// conflict. Includes <c>LocksResolvedLate</c> (U-53) to clean up a deposed leader's locks.
 /// </summary>
 internal abstract class TwoPhaseDefect(string name) : Plantable(name)
 {
@@ -27,7 +27,10 @@ internal abstract class TwoPhaseDefect(string name) : Plantable(name)
 
     protected abstract bool Intercepts(Request request);
 
-    /// <summary>Whether the bug can affect a request with these reads and writes. It may add rows.</summary>
+    /// <summary>
+    /// Checks whether the bug can affect a request with these reads and writes. An override may add rows to
+    /// <c>parts</c>.
+    /// </summary>
     protected abstract bool Affects(SortedDictionary<ulong, ShardPart> parts, LocalGroups groups);
 
     /// <summary>

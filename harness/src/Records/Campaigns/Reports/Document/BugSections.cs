@@ -36,7 +36,6 @@ internal static class BugSections
         };
     }
 
-    /// <summary>The anchor of a known issue's row.</summary>
     public static string Anchor(string id) => $"issue-{Uri.EscapeDataString(id)}";
 
     public static ReportSection DescribeShared(CampaignResult result)

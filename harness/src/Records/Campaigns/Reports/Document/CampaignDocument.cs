@@ -11,7 +11,9 @@ internal sealed class CampaignDocument(CampaignResult result)
     /// <summary>The maximum number of required guarantees to spell out before showing only a count.</summary>
     private const int MaxRequired = 3;
 
-    /// <summary>The maximum number of unlisted bugs shared with the base build that the summary names.</summary>
+    /// <summary>
+    /// How many bugs the summary names among those that the base build also has and no known issue covers.
+    /// </summary>
     private const int MaxShared = 1;
 
     public Campaign Campaign => result.Campaign;

@@ -30,7 +30,10 @@ internal static class CampaignProblems
         return [.. all.OrderByDescending(item => item.Tone)];
     }
 
-    /// <summary>Whether a cause is neither accepted nor shared with the base.</summary>
+    /// <summary>
+    /// Checks whether a failure cause counts against the build: it is neither an accepted known issue nor shared with
+    /// the base build.
+    /// </summary>
     public static bool Counts(CampaignCause cause, Campaign campaign) =>
         cause.Compared is { } compared ? compared.Verdict != Verdict.Valid : !(cause.IsKnown && campaign.AcceptsKnown);
 

@@ -8,7 +8,6 @@ internal sealed record ReportSection(string Id, string Title, ImmutableArray<Rep
     /// <summary>A paragraph before the items.</summary>
     public string? Lead { get; init; }
 
-    /// <summary>Whether the section is collapsed by default.</summary>
     public bool IsFolded { get; init; }
 
     public bool IsEmpty => Lead is null && Items.IsEmpty;
