@@ -42,7 +42,7 @@ public sealed class SyntheticRegisters(int seed)
     public bool PlantStaleRead { get; init; }
 
     /// <summary>
-    /// The number of compare-and-sets that are invoked first and never complete. They write 3, 4 or 5.
+    /// The number of compare-and-sets at the start of the history that never complete. They write 3, 4 or 5.
     /// </summary>
     public int CrashedCas { get; init; }
 

@@ -20,7 +20,6 @@ public sealed class SyntheticTransactions(int seed)
 
     public int Clients { get; init; } = 20;
 
-    /// <summary>The maximum number of steps in a transaction.</summary>
     public int MaxLength { get; init; } = 4;
 
     /// <summary>After how many writes a key is retired.</summary>

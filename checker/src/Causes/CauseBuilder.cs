@@ -84,8 +84,8 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         mechanism.Name == MechanismCatalogue.NodeRefused && first.Mechanism.Name != mechanism.Name;
 
     /// <summary>
-    /// Checks whether a finding only restates the main one and so is not listed as a consequence, such as the
-    /// unavailability or refused restarts of a crashed node.
+    /// Checks whether a finding only restates the main finding, as unavailability restates a crash. Such findings are
+    /// not listed as consequences.
     /// </summary>
     private static bool IsSameKind(Clue clue, Clue strongest) => clue.Mechanism.Scope switch
     {

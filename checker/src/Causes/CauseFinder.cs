@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Groups findings so that each bug is reported as one cause. Findings are grouped by a signature text. Rules list a
-/// finding under the bug that it results from, or change its signature to that of a better explanation.
+/// Groups findings by a signature text, so that each bug is reported as one cause. Rules move a finding to another
+/// group if that group's bug explains it better.
 /// </summary>
 public static class CauseFinder
 {

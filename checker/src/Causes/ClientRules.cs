@@ -39,8 +39,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         : null;
 
     /// <summary>
-    /// Checks whether an anomaly could depend on the node that served a read, unlike a write that was repeated, lost or
-    /// applied despite its reply.
+    /// Checks whether an anomaly could be the fault of the node that served a read. Lost, repeated and wrongly applied
+    /// writes do not count.
     /// </summary>
     private static bool IsWrongRead(Clue clue) =>
         MechanismCatalogue.Rank(clue.Mechanism) > MechanismCatalogue.Rank(MechanismCatalogue.Of(HistoryKinds.LostWrite));
@@ -52,7 +52,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
 
     private List<Clue> FindUnexplained() => clues.FindAll(clue => clue.Mechanism.Scope == MechanismScope.Key && clue.IsViolation && !clue.IsExplained);
 
-    /// <summary>The fault that had just deposed the node through which an operation completed, if any.</summary>
+    /// <summary>
+    /// Returns the fault that may have just taken leadership from the node that handled an operation, or null.
+    /// </summary>
     private Period? FindDeposition(Operation operation) =>
         _depositions.LastOrDefault(fault =>
             fault.Covers(operation.Time, StepDownTime) && Deposes(fault, operation.Node));
@@ -81,8 +83,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// Groups the anomalies of transactions that committed in only some Raft groups, which loses writes or repeats them
-    /// on retry.
+    /// Groups under one cause the anomalies of transactions that committed in only some Raft groups. Such a transaction
+    /// loses writes, or repeats them when retried.
     /// </summary>
     private void FindTornTransactions()
     {
@@ -151,7 +153,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// Groups wrong reads from a node that had just lost its leadership as stale reads, if they are at least half of
+    /// Reports wrong reads from a recently deposed leader as stale reads. Applies only if they make up at least half of
     /// all wrong reads.
     /// </summary>
     private void FindDeposedLeaders()
@@ -191,8 +193,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// Attributes wrong reads of non-register keys to a register write that was applied twice, if the key was written
-    /// through the same node within a second of that write. The disks can prove a repeated write only for registers.
+    /// Blames wrong reads of other data types on a register write that was applied twice, since the disks can prove
+    /// duplicates only for registers. The misread key must have been written through the same node within a second of
+    /// the duplicate.
     /// </summary>
     private void FollowRepeatedWrites()
     {
@@ -211,7 +214,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// Attributes client anomalies other than lost or repeated writes to diverged replicas, if any were found.
+    /// If replicas diverged, records that as the cause of the client anomalies, except lost or repeated writes.
     /// </summary>
     private void FollowReplicas()
     {

@@ -33,7 +33,6 @@ internal sealed class Clue
     /// <summary>Whether the finding proves a violation, as opposed to being inconclusive.</summary>
     public bool IsViolation { get; }
 
-    /// <summary>The history operations that the finding cites.</summary>
     public IReadOnlyList<Operation> Operations { get; }
 
     /// <summary>The finding's time, or else that of its last operation; null if it has neither.</summary>
@@ -47,7 +46,10 @@ internal sealed class Clue
     /// <summary>The signature of the finding that this one is attributed to, or else its own.</summary>
     public string Signature { get => _cause?.Signature ?? field; set; }
 
-    /// <summary>The diagnosis of the root finding, which separates different bugs with the same signature.</summary>
+    /// <summary>
+    /// The diagnosis of the finding that caused this one, or else this finding's own. Distinguishes bugs with the same
+    /// signature.
+    /// </summary>
     public string? Diagnosis => _cause is null ? Finding.Diagnosis : _cause.Diagnosis;
 
     /// <summary>A heading for the cause that overrides the default of the failure mode; null for the default.</summary>

@@ -11,7 +11,9 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// </summary>
 internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clue> clues)
 {
-    /// <summary>A halt within this many nanoseconds of a forbidden call results from applying it.</summary>
+    /// <summary>
+    /// The time after a forbidden admin call within which a node's halt is blamed on that call, in nanoseconds.
+    /// </summary>
     private const long ApplyTime = 10_000_000_000;
 
     /// <summary>The root finding of each node that runs with wrong keys.</summary>
@@ -81,7 +83,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     }
 
     /// <summary>
-    /// Attributes a node's refusals to start after the suite rebuilt its sidecar to the stop that began the outage.
+    /// If a node still refuses to start after its key file was rebuilt, blames the failure that first stopped the node.
     /// </summary>
     private void FollowFailedRepairs()
     {
@@ -119,8 +121,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     }
 
     /// <summary>
-    /// Regroups findings about missing keys as a missed key change, if every affected node joined as a new member or
-    /// caught up by snapshot.
+    /// Blames missing keys on a skipped key change, if every affected node joined as a new member or caught up by
+    /// snapshot.
     /// </summary>
     private void FindMissedKeys(Predicate<Clue> lacksKeys)
     {
@@ -148,8 +150,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         ?? run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Capture && entry.Name == clue.Finding.Capture)?.Time;
 
     /// <summary>
-    /// Returns <c>newcomer</c> if the node joined as a new member no later than <c>shown</c>, <c>snapshot</c> if it
-    /// installed one, and otherwise null.
+    /// Returns <c>newcomer</c> if the node had joined as a new member by the time <c>shown</c>, <c>snapshot</c> if it
+    /// installed a snapshot, or else null.
     /// </summary>
     private string? HowItCaughtUp(string node, long? shown = null)
     {
@@ -202,9 +204,9 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue.Finding));
 
     /// <summary>
-    /// Attributes cleartext in snapshots to cleartext in stores, or the reverse if every affected store is on a node
-    /// that joined later or installed a snapshot. Also attributes halts over encryption envelopes to a cleartext or
-    /// corrupt log entry.
+    /// Links cleartext findings to their cause. Cleartext in a store explains cleartext in snapshots. A snapshot is the
+    /// cause instead if every affected node joined later or installed a snapshot. A cleartext or corrupt log entry
+    /// explains halts on envelope errors.
     /// </summary>
     private void FollowClearData()
     {

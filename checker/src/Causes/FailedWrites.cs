@@ -10,7 +10,10 @@ internal static class FailedWrites
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>The fault during which the halt was logged, if the halt names a file that the fault affects.</summary>
+    /// <summary>
+    /// Returns the disk fault that explains a node's halt, or null. The fault must be active at the time and affect a
+    /// file named in the halt message.
+    /// </summary>
     public static Period? FindFault(RunRecord run, Finding halt) => Period.Faults(run.Timeline).LastOrDefault(fault =>
         fault.Does(FaultActions.FailsWrites) && fault.Nodes.Contains(halt.Node ?? "")
         && halt.Time is { } time && fault.Covers(time, Second)

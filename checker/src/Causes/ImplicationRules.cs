@@ -5,16 +5,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Lists a violation under another that implies it. Checkers look at the same data from several sides, so one wrong
-/// row, nonce or sidecar breaks the rules of several of them.
+/// Groups violations under the violation that explains them. One wrong row, nonce or sidecar is often reported by
+/// several checkers.
 /// </summary>
 internal static class ImplicationRules
 {
     private const string ReplicasDiffer = "replicas-differ";
 
     /// <summary>
-    /// The rules for which disk finding explains which others, in the order applied. A later rule may explain the cause
-    /// that an earlier rule found.
+    /// The rules by which one disk finding explains others, in order of application. Explanations can form chains.
     /// </summary>
     private static readonly ImmutableArray<Implication> OnDisks =
     [
@@ -72,8 +71,8 @@ internal static class ImplicationRules
     }
 
     /// <summary>
-    /// Applies one rule of which finding explains which others. Once one finding is explained, so are all with the same
-    /// signature, because checkers report only a sample.
+    /// Applies one rule, marking findings as consequences of a root finding. Findings with the same signature are
+    /// marked together, because checkers report only a sample.
     /// </summary>
     private static void Apply(Implication implication, List<Clue> clues, Predicate<Clue> isRoot)
     {
@@ -98,8 +97,8 @@ internal static class ImplicationRules
     private static bool SameKey(Clue root, Clue other) => ClientKey(root) is { } key && key == ClientKey(other);
 
     /// <summary>
-    /// Checks whether two findings have the same key, or <c>other</c> names the whole family of numbered keys, such as
-    /// all bank accounts, that the key of <c>root</c> belongs to.
+    /// Checks whether two findings concern the same key. The key of <c>other</c> may omit the trailing number, as when
+    /// it names all bank accounts.
     /// </summary>
     private static bool SameKeyOrFamily(Clue root, Clue other) =>
         SameKey(root, other) || (ClientKey(root) is { } key && key.TrimEnd("0123456789".ToCharArray()) == ClientKey(other));

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>A line of a node's log.</summary>
 /// <param name="Offset">Where it begins in its file, in characters.</param>
 /// <param name="Time">Nanoseconds since the start of the run, to the second; null before the first line that has a time.</param>
 /// <param name="Text">The line.</param>

@@ -12,7 +12,9 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// </summary>
 internal static class LoggedPanics
 {
-    /// <summary>Returns each different panic once for each node, unless a fault allowed it.</summary>
+    /// <summary>
+    /// Reports each distinct panic once per node, unless a disk fault or full disk may have caused it.
+    /// </summary>
     public static IEnumerable<Finding> Find(RunRecord run, ImmutableArray<NodeStop> stops)
     {
         if (run.Timeline.Any(happened => happened.Data is StoreFull))

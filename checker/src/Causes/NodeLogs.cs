@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// <summary>Extracts crashes, halts and restored snapshots from the nodes' final logs.</summary>
 internal sealed class NodeLogs(RunRecord run)
 {
-    /// <summary>One halt is logged by several layers within this many nanoseconds.</summary>
+    /// <summary>Halt messages within this many nanoseconds count as one halt, since several layers log it.</summary>
     private const long Burst = 2_000_000_000;
 
     private readonly Dictionary<string, List<(NodeError Error, Finding Place)>> _reports = new(StringComparer.Ordinal);

@@ -5,7 +5,7 @@ internal enum NodeStopKind
     /// <summary>The node had no reason to stop.</summary>
     Unprovoked,
 
-    /// <summary>The node refused a start that it had to refuse.</summary>
+    /// <summary>The node correctly refused to start.</summary>
     Demanded,
 
     /// <summary>A fault allowed the node to stop, such as a damaged or rolled-back disk.</summary>
@@ -14,6 +14,6 @@ internal enum NodeStopKind
     /// <summary>The node rejected the command line that the suite gave it.</summary>
     WrongFlags,
 
-    /// <summary>Something other than the suite sent SIGKILL, which a node cannot do to itself.</summary>
+    /// <summary>Something other than the suite killed the node with SIGKILL.</summary>
     Killed,
 }

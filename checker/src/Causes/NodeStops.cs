@@ -74,8 +74,8 @@ internal static partial class NodeStops
         FatalReports.Parse(output).LastOrDefault(error => error.IsCrash && (!error.IsRace || code == RaceCode));
 
     /// <summary>
-    /// Builds an error from a node's last message. The signature is the signal or exit code instead if a signal ended
-    /// the process, or the message is a stack line or has no words.
+    /// Builds an error from a node's last message. If a signal ended the process, the signal identifies the error.
+    /// Otherwise, the exit code identifies it if the message is a stack line or has no words.
     /// </summary>
     private static NodeError Describe(int? code, string message)
     {

@@ -26,7 +26,6 @@ internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Be
     /// <summary>Whether a moment lies within the period, or at most <paramref name="grace"/> nanoseconds after it.</summary>
     public bool Covers(long time, long grace = 0) => time >= Begin && (End is not { } end || time <= end + grace);
 
-    /// <summary>Checks whether this period is a fault that performs any of <c>actions</c>.</summary>
     public bool Does(FaultActions actions) => (Actions & actions) != FaultActions.None;
 
     private static ImmutableArray<Period> Pair(ImmutableArray<RunEvent> timeline, string beginKind, string endKind) =>

@@ -11,9 +11,11 @@ public static class AdminAnswer
 {
     public const string Accepted = "accepted";
 
-    /// <summary>The prefix for a rejected call, followed by the status and message.</summary>
+    /// <summary>
+    /// The prefix of an event's text when the admin call was rejected. The status and message follow.
+    /// </summary>
     public const string Refused = "refused: ";
 
-    /// <summary>The prefix for a call that timed out, which is inconclusive.</summary>
+    /// <summary>The prefix of an event's text when the admin call timed out, which is inconclusive.</summary>
     public const string Silent = "silent: ";
 }

@@ -24,8 +24,8 @@ public static class CanaryType
     public const string Message = "message";
 
     /// <summary>
-    /// The type of a value that its request may or may not have stored, at an unknown place, even if acknowledged.
-    /// Disks are searched for its cleartext, but its stored versions are not counted.
+    /// The type of a test value that even an acknowledged request may not have stored. Its location is unknown. Disks
+    /// are searched for its cleartext, but its stored versions are not counted.
     /// </summary>
     public const string Conditional = "conditional";
 

@@ -21,7 +21,9 @@ internal enum ErrorMeaning
     /// <summary>The connection to the node, or from there to its leader, was refused or broke.</summary>
     Disconnected,
 
-    /// <summary>Writes are held back for a cutover, a writer's registration or a lease.</summary>
+    /// <summary>
+    /// Writes must wait until encryption is switched on, the node has registered as a writer, or it has a lease.
+    /// </summary>
     NotReady,
 
     /// <summary>

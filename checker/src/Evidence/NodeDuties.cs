@@ -5,9 +5,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
-/// Determines what each node's final disk can be required to contain. Only a settled node, which caught up under a
-/// leader after healing and stayed up, must have the cluster's final state; others are checked only for what they
-/// applied. Disks from outside a run are assumed to come from a cluster at rest.
+/// Determines what each node's final disk must contain. A node that caught up after healing and stayed up must have the
+/// cluster's final state. Other nodes need only what they applied. Disks from outside a run are assumed to come from an
+/// idle cluster.
 /// </summary>
 internal sealed class NodeDuties
 {
@@ -55,8 +55,8 @@ internal sealed class NodeDuties
         && (_run.Timeline.IsEmpty || (_healed is not null && !(CaptureOf(image)?.Time < _healed.Time)));
 
     /// <summary>
-    /// Checks whether the node itself wrote its final sidecar. A node that failed to restart may instead hold a sidecar
-    /// that the suite forged or rebuilt, after recording the original.
+    /// Checks whether the node itself wrote its final sidecar. A node that failed to restart may instead hold one that
+    /// the suite forged or rebuilt.
     /// </summary>
     public bool OwnsSidecar(DiskImage image) => IsSettled(image) || (IsAfterHealing(image) && RanWhenHealed(image.Node)
         && !EventsOf(image.Node).Any(

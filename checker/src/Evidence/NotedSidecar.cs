@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
-/// A sidecar's epochs as recorded on the timeline, when the suite removed it (<see cref="RunNote.SidecarLost"/>) or the
-/// node rebuilt it (<see cref="RunNote.SidecarRebuilt"/>). A replica encrypts before its registration commits (spec
-/// §5.6), so this may be the only evidence that it owned an epoch.
+/// A sidecar's nonce epochs, recorded when it was removed (<see cref="RunNote.SidecarLost"/>) or rebuilt
+/// (<see cref="RunNote.SidecarRebuilt"/>). This may be the only evidence that a node owned an epoch, because nodes
+/// encrypt before their registration commits (spec §5.6).
 /// </summary>
 /// <param name="Happened">The timeline event.</param>
 /// <param name="Epochs">Each key with the node's epoch under it.</param>

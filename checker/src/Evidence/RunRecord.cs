@@ -14,7 +14,6 @@ public sealed record RunRecord
     /// <summary>Faults, rollout steps, exits and captures in order of time.</summary>
     public ImmutableArray<RunEvent> Timeline { get; init; } = [];
 
-    /// <summary>The nodes of the cluster, by id.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
     /// <summary>One disk image per node and capture.</summary>
@@ -80,7 +79,6 @@ public sealed record RunRecord
     /// </summary>
     internal bool ListsAllFindings { get; init; }
 
-    /// <summary>Whether there is any means to unwrap data keys.</summary>
     internal bool CanUnwrap => Kek.Length == KeyWrap.KeySize || !ServiceKeys.IsEmpty;
 
     /// <summary>

@@ -9,7 +9,7 @@ public static class StartOutcome
     public const string Ready = "ready";
 
     /// <summary>
-    /// The prefix for a node that exited during startup, followed by its exit code and last log line.
+    /// The start of the event text for a node that exited during startup. Its exit code and last log line follow.
     /// </summary>
     public const string Refused = "refused: ";
 

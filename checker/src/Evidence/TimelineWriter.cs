@@ -10,7 +10,6 @@ public sealed class TimelineWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<RunEvent> _lines = new(stream, RunEventJson.Write);
 
-    /// <summary>Creates the file, or replaces it.</summary>
     public static TimelineWriter Create(string path) => new(JsonLinesWriter<RunEvent>.CreateFile(path));
 
     public void Append(RunEvent runEvent) => _lines.Append([runEvent]);

@@ -15,8 +15,8 @@ internal sealed class AnomalyEffects(RunEvidence evidence, IEnumerable<Finding> 
         .ToLookup(finding => finding.Key, StringComparer.Ordinal);
 
     /// <summary>
-    /// Checks whether a stale-row finding relies on a read that the known issue may have made stale. Any read in the
-    /// trigger windows counts, since checkers report only a key's first bad read.
+    /// Checks whether a finding about a stale row relies on a read that the known bug may have made stale. Any read
+    /// while the bug could occur counts, since checkers report only a key's first bad read.
     /// </summary>
     public bool RestsOnExcusedRead(Finding finding) => finding.Kind == StaleRow
         && _anomalies[finding.Key].Any(anomaly => anomaly.Capture is null)
@@ -24,8 +24,8 @@ internal sealed class AnomalyEffects(RunEvidence evidence, IEnumerable<Finding> 
             && windows.Exists(window => window.Covers(read.Node, read.Time)));
 
     /// <summary>
-    /// Checks whether a finding is a weaker symptom of a known anomaly on its key, such as a stale read after a lost
-    /// write. Missing or duplicate versions on disk never are.
+    /// Checks whether a finding follows from a known anomaly on its key, such as a stale read after a lost write. False
+    /// for missing or duplicate versions on disk.
     /// </summary>
     public bool IsWeakerAnomaly(Finding finding) =>
         evidence.MechanismOf(finding) is { Scope: MechanismScope.Key } mechanism

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 public sealed record CauseOccurrence(Cause Cause, ImmutableArray<RunEvent> Timeline)
 {
     /// <summary>
-    /// The finding groups of all the run's causes, because a known issue's limit counts similar findings across causes.
+    /// The grouped findings of every failure cause in the run. A known issue's limit on similar findings applies to
+    /// their total.
     /// </summary>
     public ImmutableArray<CausePart> AllParts { get; init; } = Cause.Parts;
 }

@@ -27,8 +27,8 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
         [.. names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
     /// <summary>
-    /// Finds halts in node logs that no known issue explains. If another stop of the same node is explained, only
-    /// corruption counts, since one stop may be logged in several ways.
+    /// Finds halts in node logs that no known issue explains. One stop may be logged in several ways, so a node with an
+    /// explained stop is reported only for corruption.
     /// </summary>
     private ImmutableArray<Cause> FindHiddenHalts(List<ExplanationContext> showed)
     {

@@ -13,12 +13,13 @@ public sealed record ExplainedIssue(string Id, string Label, ImmutableArray<Issu
     public bool IsAvoided { get; init; }
 
     /// <summary>
-    /// Whether the run is this issue's reproduction scenario, in which triggers are counted even without a violation.
+    /// Whether this run is meant to reproduce the issue. Events that can trigger the bug are then counted even without
+    /// a violation.
     /// </summary>
     public bool IsProvoked { get; init; }
 
     /// <summary>
-    /// Defines one reproduction attempt in the issue's scenario. If null, its explanations' triggers are counted.
+    /// Defines what counts as one attempt to reproduce the bug. If null, each event that can trigger the bug counts.
     /// </summary>
     public IssueTry? Try { get; init; }
 

@@ -48,8 +48,8 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     };
 
     /// <summary>
-    /// Returns the time from which an explanation applies, or null for never. For an avoided issue, that is when its
-    /// workaround first failed.
+    /// Returns the time from which a known-issue rule may explain findings, or null for never. If the run works around
+    /// the issue, this is when the workaround first failed.
     /// </summary>
     public long? AppliesFrom(IssueExplanation explanation) => FindExposures(explanation).FirstOrDefault()?.Begin;
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal enum ExplanationStage
 {
-    /// <summary>Changes operations to what the disks prove.</summary>
+    /// <summary>Corrects operations in the history to match what the disks prove.</summary>
     Correct,
 
     /// <summary>
@@ -17,7 +17,7 @@ internal enum ExplanationStage
     /// <summary>Relaxes the consistency or availability requirements on some operations.</summary>
     Weaken,
 
-    /// <summary>Looks in the log for damage to the keys that are still invalid.</summary>
+    /// <summary>Searches the Raft log for known bugs that explain the keys that still fail their check.</summary>
     Search,
 
     /// <summary>Attributes matching findings to the known issue, without changing the history.</summary>

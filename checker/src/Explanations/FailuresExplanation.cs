@@ -116,8 +116,8 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     }
 
     /// <summary>
-    /// Checks whether a node may have been leader at a time. Stricter with <c>ShownBy</c>, since a node may log the
-    /// same error while there is no leader.
+    /// Checks whether a node may have been leader at a time. If <c>ShownBy</c> is set and leaders were recorded, the
+    /// node must be seen leading within a second. A leaderless node may log the same error.
     /// </summary>
     private bool Leads(Leadership leadership, string node, long time) => leadership.MayHaveTakenOver(node, time)
         && (ShownBy is null || !leadership.IsKnown

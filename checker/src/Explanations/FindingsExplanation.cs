@@ -53,7 +53,8 @@ public sealed record FindingsExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// Rejects keyless findings when <c>Key</c> is set, to avoid evaluating a trigger that may replay the log.
+    /// Returns false for a finding without a key when <c>Key</c> is set. This avoids evaluating the rule's trigger,
+    /// which may need a log replay.
     /// </summary>
     internal override bool MayExcuse(Finding finding) => Key is null || finding.Key is not null;
 

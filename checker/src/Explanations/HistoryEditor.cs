@@ -32,11 +32,11 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     /// <summary>The completion indexes of operations that were removed or are now checked less strictly.</summary>
     public HashSet<long> Weakened { get; } = [];
 
-    /// <summary>Gets the event at a history index, or its replacement if it has one.</summary>
     public Operation this[long index] => _replaced.GetValueOrDefault(index) ?? recorded[(int)index];
 
     /// <summary>
-    /// Replaces the event that has the same index. A completion that changes its type counts as weakened.
+    /// Replaces the history event that has the same index. If its outcome changes, the operation is recorded as checked
+    /// less strictly.
     /// </summary>
     public void Replace(Operation corrected)
     {
@@ -64,14 +64,13 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     public void RemoveAdded(string? key, long after) =>
         Version += _added.RemoveAll(added => added.Invocation.Key == key && added.Completion.Index > after);
 
-    /// <summary>The keys of the operations that were changed, removed or added.</summary>
     public IEnumerable<string> FindEditedKeys(IEnumerable<Attempt> attempts) => attempts
         .Where(attempt => IsEdited(attempt.Invocation.Index) || IsEdited(attempt.Completion.Index))
         .Select(attempt => attempt.Invocation.Key)
         .Concat(_added.Select(added => added.Invocation.Key))
         .OfType<string>();
 
-    /// <summary>Stops the disk checkers from requiring a version with this canary.</summary>
+    /// <summary>Tells the disk checkers that this written value need not be stored.</summary>
     /// <returns>Whether they had required one so far.</returns>
     public bool Unacknowledge(string canary)
     {

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A rule in a known issue's <c>explains</c> list. Within its trigger and limits, it corrects operations or attributes
-/// findings to the issue; <see cref="SecondCheck"/> then checks the remainder.
+/// A rule in a known issue's <c>explains</c> list. It corrects the operations or claims the findings that the issue
+/// caused, within the rule's trigger and limits. <see cref="SecondCheck"/> then checks what is still unexplained.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(FindingsExplanation), "findings")]
@@ -63,8 +63,8 @@ public abstract record IssueExplanation
             : DamagedKeys.Of(evidence).Diagnose(result, isExcused);
 
     /// <summary>
-    /// Attributes to the known issue each wrongly executed request whose label <c>accepts</c> matches, and later errors
-    /// on the keys that those requests damaged.
+    /// Blames the known issue for wrongly executed requests whose diagnosis satisfies <c>accepts</c>. Also blames it
+    /// for later errors on the keys that those requests damaged.
     /// </summary>
     internal static void AcceptSteps(ExplanationContext context, Predicate<string> accepts)
     {

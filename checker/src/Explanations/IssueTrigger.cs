@@ -28,10 +28,10 @@ public sealed record IssueTrigger(TriggerEvent Event)
     /// <summary>Whether the trigger affects all nodes, not only those of the event.</summary>
     public bool AnyNode { get; init; }
 
-    /// <summary>Another trigger, whose effect on the same node must overlap this event.</summary>
+    /// <summary>A second trigger that must be in effect on the same node during this trigger's event.</summary>
     public IssueTrigger? During { get; init; }
 
-    /// <summary>Another trigger, which ends the effect on the same node.</summary>
+    /// <summary>A second trigger whose occurrence on the same node ends this trigger's effect.</summary>
     public IssueTrigger? Until { get; init; }
 
     /// <summary>The effect that a triggering fault must have, regardless of its name; null for any.</summary>

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Defines what counts as an attempt to reproduce a known bug, when its rules' triggers are missing or too broad. Used
-/// only to decide whether the bug may be fixed.
+/// Defines what counts as one chance for a known bug to occur, to decide whether it may be fixed. Needed if the issue's
+/// own triggers are missing or too broad.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record IssueTry

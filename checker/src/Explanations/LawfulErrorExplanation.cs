@@ -24,8 +24,8 @@ internal sealed record LawfulErrorExplanation(
     internal override void CheckParameters() => Parameters.CheckPattern(Error, "error");
 
     /// <summary>
-    /// Only records hints about why this rule failed to cover some errors. The rule itself took effect when the run was
-    /// first checked.
+    /// Records hints about why this rule did not cover some errors. The errors that it covers were already accepted
+    /// when the run was first checked.
     /// </summary>
     internal override void Apply(ExplanationContext context)
     {

@@ -19,10 +19,12 @@ public sealed record NodeDownExplanation : IssueExplanation
     /// <summary>The condition that the node's captured files must meet for the rule to match.</summary>
     public StopProof Proof { get; init; }
 
-    /// <summary>Limits the first stop to the nodes and the time of a trigger.</summary>
+    /// <summary>
+    /// If set, the rule matches only if the first node stop falls within this trigger's nodes and time window.
+    /// </summary>
     public IssueTrigger? When { get; init; }
 
-    /// <summary>The Go functions in which any panic matches, regardless of its message.</summary>
+    /// <summary>The rule matches any panic in these Go functions, regardless of its message.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal ImmutableArray<string>? PanicIn { get; init; }

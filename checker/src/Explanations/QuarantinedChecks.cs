@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Reports the unexplained violations of a quarantined checker under the issue that quarantines it. Nothing proves
-/// that they are that bug, so the check becomes inconclusive and never valid.
+/// Attributes a checker's unexplained violations to the known issue that declares the checker unreliable. The
+/// attribution is unproven, so the check becomes at best inconclusive.
 /// </summary>
 internal static class QuarantinedChecks
 {

@@ -58,7 +58,8 @@ internal sealed class RunEvidence(
     public HashSet<string> LostNodes { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// The completion indexes of requests that were checked only for returning some mix of stored and sent values.
+    /// The completion indexes of requests with a weakened check: any mix of stored and sent values was accepted as
+    /// their reply.
     /// </summary>
     public HashSet<long> LooselyChecked { get; } = [];
 
@@ -74,7 +75,7 @@ internal sealed class RunEvidence(
         _mechanisms.GetValueOrDefault(finding.Kind)
             ?? (_mechanisms[finding.Kind] = MechanismCatalogue.Of(finding.Kind));
 
-    /// <summary>The signature of the finding alone, which no grouping has changed.</summary>
+    /// <summary>Returns a finding's failure signature as it is before findings are grouped into causes.</summary>
     public string SignatureOf(Finding finding) => Signatures.Of(MechanismOf(finding), finding);
 
     /// <summary>Returns when a finding became observable. For a disk finding, that is the capture time.</summary>

@@ -115,8 +115,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         (finding.Kind, finding.Key, finding.Variant, finding.Capture is null ? null : finding.Node);
 
     /// <summary>
-    /// Attributes a coverage gap to the known issue whose correction removed the only operations that provided the
-    /// coverage.
+    /// Blames a known issue for missing test coverage, if correcting the history for that issue removed the covering
+    /// operations.
     /// </summary>
     private static CheckResult AttributeCoverageGaps(CheckResult before, CheckResult after, string issue)
     {
@@ -185,8 +185,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     }
 
     /// <summary>
-    /// Reruns a checker on the corrected history. If keys are independent, only the edited or reported keys are
-    /// rechecked. All keys are rechecked if that changes a finding that may stand for unreported keys too.
+    /// Reruns a checker on the corrected history. If keys are independent, rechecks only those edited or reported.
+    /// Rechecks every key if the sampled findings change, since samples omit some keys.
     /// </summary>
     private CheckResult CheckAgain(RunEvidence evidence, int place, RunRecord corrected)
     {

@@ -20,8 +20,8 @@ public sealed record StaleReadsExplanation : IssueExplanation
     public NodeRole Through { get; init; }
 
     /// <summary>
-    /// The event after which reads may be stale. A read that starts within the trigger's time window and ends after the
-    /// event may return data as old as the event's start.
+    /// The event after which reads may return data as old as the event's start. Such reads must begin within the
+    /// trigger's window and end after the event.
     /// </summary>
     public IssueTrigger? When { get; init; }
 
@@ -29,8 +29,8 @@ public sealed record StaleReadsExplanation : IssueExplanation
     public bool Throughout { get; init; }
 
     /// <summary>
-    /// The seconds that a node may need to resume on a busy machine. If set, the time allowed for stale reads counts
-    /// from the node's first successful reply after the event, so a prompt node gets no extra time.
+    /// The seconds that a node may need to resume on a busy machine. If set, the window for stale reads starts at the
+    /// node's first successful reply after the triggering event.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ResumesWithin { get; init; }

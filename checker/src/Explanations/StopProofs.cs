@@ -39,7 +39,6 @@ internal static partial class StopProofs
         _ => true,
     };
 
-    /// <summary>Describes the condition as a clause for use in a message.</summary>
     public static string Describe(StopProof proof) => proof switch
     {
         StopProof.SidecarBehindSnapshot => "its sidecar was behind its snapshot",
@@ -137,8 +136,8 @@ internal static partial class StopProofs
     }
 
     /// <summary>
-    /// Checks whether the index in a <c>tocommit</c> panic, which the follower must have acknowledged, is exactly that
-    /// of a snapshot it installed. Returns null if unknown.
+    /// Checks whether a follower's <c>tocommit</c> panic shows that it lost only an installed snapshot, and no later
+    /// entry. Returns null if the evidence cannot tell.
     /// </summary>
     private static bool? HasLostOnlySnapshot(StoppedNode node)
     {

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Drafts a trigger that covers some findings in every run that showed them.</summary>
+/// <summary>Drafts a known issue's trigger from the events that preceded its findings in each run.</summary>
 internal static class TriggerDraft
 {
     /// <summary>

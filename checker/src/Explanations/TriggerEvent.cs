@@ -14,7 +14,7 @@ public enum TriggerEvent
     /// <summary>A call of a rollout step that failed, on the node that got it.</summary>
     FailedStep,
 
-    /// <summary>A start other than a node's first, refused or not. Its name is the reason.</summary>
+    /// <summary>A node restart, successful or not. The event's name gives the reason for the restart.</summary>
     Start,
 
     /// <summary>A node installed a snapshot from its leader.</summary>

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Finds the events of a run that a trigger names.</summary>
 internal static class TriggerEvents
 {
     public static ImmutableArray<string> StartReasons { get; } =

@@ -5,12 +5,14 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A known-issue rule that matches incorrectly executed commands (wrong steps) by name or by triggering request.
-/// Checking resumes from the rows that they stored, so other errors stay visible.
+/// A known-issue rule that matches incorrectly executed commands, by error name or triggering request. Checking resumes
+/// from the rows that each command stored, so other errors stay visible.
 /// </summary>
 internal sealed record WrongStepsExplanation : IssueExplanation
 {
-    /// <summary>The description of a value that appears from nowhere, which <c>Steps</c> can never match.</summary>
+    /// <summary>
+    /// The error text for a value that no stored row held. Known issues cannot accept this error through <c>Steps</c>.
+    /// </summary>
     internal const string Invented = "a value appears that no row held";
 
     private const string AnyRequest = "many kinds of request", TriggerMark = "triggered by ";

@@ -43,8 +43,8 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     };
 
     /// <summary>
-    /// Whether this operation committed a write, also counting generated API requests whose reply shows that they
-    /// stored data.
+    /// Whether this operation stored data. Extends <c>HasCommitted</c> to single API requests whose reply shows a
+    /// write.
     /// </summary>
     public bool HasStored => HasCommitted
         || (IsOk && Completion.Value is { Count: 1 } steps && steps[0] is { Count: > 1 } step

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Formats calls and values for messages.</summary>
 internal static class CallText
 {
     private const int MaxValueCharacters = 64;

@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// </summary>
 internal enum Failure
 {
-    /// <summary>The node answered with an error.</summary>
     NodeError,
 
     /// <summary>The node answered with HTTP status 500 or 503 and no text, as it must for HEAD.</summary>

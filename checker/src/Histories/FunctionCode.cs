@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The functions that have the same number in every <see cref="CallTable"/>; others get the numbers after these.</summary>
+/// <summary>The operation names with fixed ids in every <see cref="CallTable"/>. Other names get higher ids.</summary>
 internal enum FunctionCode
 {
     Read,

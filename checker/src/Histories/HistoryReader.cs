@@ -22,7 +22,6 @@ public sealed class HistoryReader
     /// <summary>Whether a truncated last line was skipped. Valid once reading has finished.</summary>
     public bool TornTail => _lines.TornTail;
 
-    /// <summary>Reads a whole file into memory.</summary>
     /// <exception cref="MalformedInputException">A line is not an operation, or the file cannot be read.</exception>
     public static RecordedHistory ReadFile(string path)
     {

@@ -10,7 +10,6 @@ public sealed class HistoryWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<Operation> _lines = new(stream, OperationJson.Write);
 
-    /// <summary>Creates the file, or replaces it.</summary>
     public static HistoryWriter Create(string path) => new(JsonLinesWriter<Operation>.CreateFile(path));
 
     public void Append(Operation operation) => _lines.Append([operation]);

@@ -117,7 +117,7 @@ internal sealed class OperationParser : ILineParser<Operation>
     }
 
     /// <summary>
-    /// Checks whether a loosely matched optional field has the expected JSON type, since it may otherwise mean
+    /// Checks whether a property has the JSON type of the optional field that its name suggests. If not, it may mean
     /// something else.
     /// </summary>
     private static bool Fits(OperationField field, ref Utf8JsonReader reader) => field switch

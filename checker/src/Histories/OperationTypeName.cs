@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Converts event types to and from Jepsen's names.</summary>
 internal static class OperationTypeName
 {
     public static ReadOnlySpan<byte> Of(OperationType type) => type switch

@@ -61,8 +61,8 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         select reply with { Index = entry.Key });
 
     /// <summary>
-    /// Checks a reported key state against the log. Each epoch may come from a different moment of the call, since
-    /// nodes read them separately.
+    /// Checks the keys and epochs that a node reported against the Raft log. Nodes read each epoch separately, so each
+    /// may match a different log index.
     /// </summary>
     public ProbeAnswered Compare(KeysReported reply)
     {

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <summary>Compares the replies to membership calls with the committed log.</summary>
 internal sealed class LoggedMembers
 {
-    /// <summary>Numbers of etcd's <c>EntryType</c>, <c>ConfChangeType</c> and <c>ConfChange</c>.</summary>
+    /// <summary>The enum values and protobuf field numbers of etcd's membership change entries.</summary>
     private const int ConfChange = 1, RemoveNode = 1, AddLearnerNode = 3, TypeField = 2, NodeField = 3;
 
     private readonly Dictionary<(int Group, ulong Index), (ulong Type, ulong Node)> _entries = [];

@@ -12,18 +12,20 @@ namespace Elastickv.Jepsen.Checker.Promises;
 public sealed record Probe(string Promise, string Name, string? Reason = null)
 {
     /// <summary>
-    /// Whether another safety check is known to reject the probe first, so that a run need not reach the intended one.
+    /// Whether an earlier safety check may reject the probe. If so, a run is not required to reach the check under
+    /// test.
     /// </summary>
     public bool MayBePreempted { get; internal init; }
 
     /// <summary>
-    /// The error text of a later safety check, which proves that the intended check let the probe through.
+    /// The error text of a safety check that runs after the one under test. Receiving this error proves that the tested
+    /// check let the request through.
     /// </summary>
     internal string? LaterRefusal { get; init; }
 
     /// <summary>
-    /// A suffix for the finding's signature, so that a known bug in this probe does not mask the guarantee's other
-    /// probes.
+    /// A suffix that gives this probe's findings their own signature. A known bug here then does not mask other probes
+    /// of the same guarantee.
     /// </summary>
     internal string? Topic { get; init; }
 

@@ -9,9 +9,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>
-/// Checks each probe's response, and counts the correct ones by probe name as evidence for the design guarantees.
-/// Unsupported features do not affect the verdict. A refusal for an unexpected reason is a violation only if it comes
-/// from a later safety check.
+/// Checks the node's response to each probe, a targeted test of a design guarantee, and counts the correct responses.
+/// Unsupported features do not affect the verdict. A refusal for the wrong reason is a violation only if it comes from
+/// a safety check that runs after the probed one.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProbeChecker : IChecker
@@ -91,8 +91,8 @@ public sealed class ProbeChecker : IChecker
         && !probe.WasPassed(answer.Answer);
 
     /// <summary>
-    /// Reports required probes that were refused only for other reasons as inconclusive, since another safety check can
-    /// mask a missing one.
+    /// Reports an inconclusive finding if a required probe was refused by a different safety check than the one it
+    /// tests. The tested check could then be missing unnoticed.
     /// </summary>
     private static IEnumerable<Finding> FindHiddenGuards(IEnumerable<(RunEvent Entry, ProbeAnswered Answer)> answers) =>
         from one in answers.DistinctBy(one => (one.Answer.Probe, one.Answer.Result))
@@ -164,8 +164,8 @@ public sealed class ProbeChecker : IChecker
     }
 
     /// <summary>
-    /// Converts clean refusals of tampered starts to probe answers. <c>RefusalChecker</c> reports crashes and missing
-    /// refusals.
+    /// Lists as probe results the starts that nodes correctly refused after tampering. <c>RefusalChecker</c> reports
+    /// nodes that crashed or started anyway.
     /// </summary>
     private static IEnumerable<(RunEvent, ProbeAnswered)> ListTamperedStarts(RunRecord run) =>
         from stop in NodeStops.Of(run)

@@ -196,7 +196,7 @@ public static class Probes
 
     internal static Probe? Find(string name) => All.FirstOrDefault(probe => probe.Name == name);
 
-    /// <summary>Returns the probe name for a start after the given kind of tampering.</summary>
+    /// <summary>Names the check of how a node starts after its files or flags were tampered with.</summary>
     internal static string NameStart(string reason, string? way) =>
         way is null ? $"a start after {reason}" : $"a start after {reason} ({way})";
 

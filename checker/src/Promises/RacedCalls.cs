@@ -91,8 +91,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
     };
 
     /// <summary>
-    /// Finds a key change that was logged during the concurrent calls but never acknowledged. For older runs, the log
-    /// range to search comes from a recorded key state query.
+    /// Finds a key change that was logged during the concurrent admin calls but never acknowledged. Older recordings
+    /// give the log range in a <c>KeysReported</c> event.
     /// </summary>
     private KeyChangeAcknowledged? FindKeyChange(LoggedKeys log)
     {
@@ -104,8 +104,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
     }
 
     /// <summary>
-    /// Finds a learner addition that was logged but never acknowledged. Skips incomplete or repeated races, whose
-    /// replies are not all recorded.
+    /// Finds a learner addition that is in the Raft log but was never acknowledged. Returns null if the concurrent
+    /// calls were cut short or repeated, since replies may be missing.
     /// </summary>
     private MemberChangeAcknowledged? FindAddition(LoggedMembers log) =>
         race.Count(IsList) < run.Nodes.Length * Groups * Rounds || ListStarts(run, race[0].Name).Skip(1).Any()
@@ -115,8 +115,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
                     && reply with { Index = logged.Index } == logged));
 
     /// <summary>
-    /// Checks the member lists that one node reported. A list does not name its Raft group, so each must match a
-    /// different one of the expected memberships.
+    /// Checks the member lists that one node reported. The lists do not name their Raft groups, so they are matched
+    /// one-to-one with the expected memberships.
     /// </summary>
     private IEnumerable<(RunEvent, ProbeAnswered)> CheckLists(IEnumerable<RunEvent> ofNode)
     {
@@ -140,8 +140,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
     }
 
     /// <summary>
-    /// Returns the members before the race: the run's nodes, or the leader's earlier list if another fault changed the
-    /// membership.
+    /// Returns the cluster's members before the concurrent admin calls. They are the run's nodes, unless a fault
+    /// changed the membership; then the leader's earlier list is used.
     /// </summary>
     private IEnumerable<string> FindInitialMembers(RunEvent entry, ProbeAnswered list) =>
         run.Timeline.Any(earlier => earlier.Time < entry.Time && earlier.Data is MembershipChanged)

@@ -46,7 +46,7 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
 
     private Func<ResourcesMeasured, ImmutableArray<ProfileStack>> Stacks { get; init; } = _ => [];
 
-    /// <summary>The least growth in a cycle that is not noise.</summary>
+    /// <summary>The smallest growth in resource usage between two measurements that is not treated as noise.</summary>
     private long Resolution { get; init; } = 1;
 
     /// <summary>

@@ -5,7 +5,6 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
-/// <summary>The format of <c>resources.jsonl</c>.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ResourceFile
 {

@@ -29,7 +29,9 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 
     public const string Quiet = "quiet";
 
-    /// <summary>The name of the counter for the rollout step kinds at which a stall would have been detected.</summary>
+    /// <summary>
+    /// The name of the counter that reports how many kinds of rollout step were effectively checked for stalls.
+    /// </summary>
     public const string Steps = "steps";
 
     private const long Millisecond = 1_000_000;
@@ -37,26 +39,27 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     private const int QuietFactor = 4;
 
     /// <summary>
-    /// The minimum length and attempt count at which a gap is a stall regardless of the run's baseline.
+    /// The minimum duration and request count at which a pause can be a stall, however long the run's other pauses are.
     /// </summary>
     private const long MinFreeze = 2_000 * Millisecond, FreezeTries = 3;
 
     /// <summary>
-    /// The nodes count as having had CPU time if there were at least <c>MinPromptRequests</c> other requests and 90 %
-    /// finished within <c>PromptLatency</c>.
+    /// The evidence that nodes had CPU time during a stall: at least <c>MinPromptRequests</c> other requests, 90 % of
+    /// them answered within <c>PromptLatency</c>.
     /// </summary>
     private const long MinPromptRequests = 5, PromptLatency = 250 * Millisecond;
 
     /// <summary>
-    /// The time allowed around an event, because followers apply a step after its reply and polling lags.
+    /// The tolerance around event times. Followers apply a rollout step after its reply, and polling notices events
+    /// late.
     /// </summary>
     private const long Margin = 250 * Millisecond;
 
     public string Name => Title;
 
     /// <summary>
-    /// Whether service gaps are measured but not reported as stalls, because rollout steps wait for the suite's own key
-    /// service.
+    /// Whether to measure pauses in service without reporting them as stalls. Set when rollout steps wait for the
+    /// suite's own key service.
     /// </summary>
     public bool OnlyMeasures { get; init; }
 
@@ -123,7 +126,8 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     private static bool IsAt(ServiceGap gap, Period step) => gap.Overlap(step.Begin, step.End!.Value + Margin) > 0;
 
     /// <summary>
-    /// Selects the rollout step to blame for a gap: one that spans most of it, or else the last before it.
+    /// Selects the rollout step to blame for a pause in service. Prefers a step that spans most of the pause, then the
+    /// last step begun before it.
     /// </summary>
     private static Period? FindStep(ServiceGap gap, List<Period> near)
     {
@@ -138,8 +142,8 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     }
 
     /// <summary>
-    /// Checks whether a gap is too long for the machine's load. CPU pressure can at most double the limit, and I/O wait
-    /// is subtracted.
+    /// Checks whether a period without successful requests is a stall. Time spent waiting for the disk is subtracted.
+    /// CPU pressure raises the allowed length, at most twofold.
     /// </summary>
     /// <param name="quiet">For a gap at a step, the longest gap outside all steps.</param>
     private static bool IsStall(RunRecord run, RequestAccount account, ServiceGap gap, long? quiet)

@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Resources;
 
-/// <summary>The growth pattern of a resource's unreleased usage across cycles.</summary>
+/// <summary>How a resource's usage grows over the repeated cycles of a leak test.</summary>
 internal enum Trend
 {
     /// <summary>Usage is constant or has settled.</summary>
     Level,
 
-    /// <summary>Usage keeps rising by small amounts, as a growing store's open tables also do.</summary>
+    /// <summary>
+    /// Usage keeps rising by small amounts. This can be harmless, as when a growing store opens more SSTables.
+    /// </summary>
     Creeping,
 
     /// <summary>Usage rises in a few large steps that do not shrink, like a doubling buffer.</summary>

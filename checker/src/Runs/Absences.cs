@@ -42,8 +42,8 @@ internal static class Absences
     }
 
     /// <summary>
-    /// Returns the latest time by which each node and a majority had reconnected after the outages that began before
-    /// <c>time</c>. Nodes still absent then are omitted.
+    /// Returns, for each node, a time by which both it and a majority must have reconnected. Only outages begun by
+    /// <c>time</c> count. Omits nodes that are still absent at <c>time</c>.
     /// </summary>
     public static Dictionary<string, long> FindReconnections(RunRecord run, long time) =>
         FindReconnections(run, time, Attempt.Pair(run.History, ClientRequest.Of).FindAll(attempt => attempt.IsOk));

@@ -41,8 +41,8 @@ public sealed class AdminChecker : IChecker
     }
 
     /// <summary>
-    /// Checks whether a refusal has a relevant reason: "not leader" for a call sent to a follower on purpose, and any
-    /// other reason otherwise.
+    /// Checks whether an admin call was refused for the reason under test. A call deliberately sent to a follower must
+    /// get "not leader"; other calls must get a different error.
     /// </summary>
     private static bool IsRefusedOnItsMerits(RunEvent call, string fault) =>
         call.Data is AdminReplied { Result: AdminResult.Refused, Message: { } reason }

@@ -16,8 +16,8 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
     private const int MinQuietSeconds = 5;
 
     /// <summary>
-    /// The number of legitimate refusals, in total and per answered request, at which a workload has too little to
-    /// check.
+    /// The thresholds at which legitimate refusals leave a workload too little to check: total refusals, and refusals
+    /// per answered request.
     /// </summary>
     private const int ManyRefusals = 20, RefusalsPerAnswer = 4;
 

@@ -110,7 +110,8 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
     }
 
     /// <summary>
-    /// Reports a node that keeps too many WAL segments from before its oldest snapshot and the retained entries.
+    /// Reports a node that keeps too many obsolete WAL segments. A segment is obsolete if it predates the entries
+    /// retained before the oldest snapshot.
     /// </summary>
     private Finding? FindObsoleteSegments(DiskImage image)
     {

@@ -13,7 +13,8 @@ internal sealed class DamagedDisk
     private readonly long _end;
 
     /// <summary>
-    /// The earliest time at which the node may have led, so that followers relayed its errors; null if never.
+    /// The earliest time at which the damaged node may have been leader, or null. From then on, followers may relay its
+    /// errors.
     /// </summary>
     private readonly long? _led;
 
@@ -40,8 +41,8 @@ internal sealed class DamagedDisk
         && (_mayHaveSpread || attempt.Invocation.Time < _end);
 
     /// <summary>
-    /// Returns the earliest time at which the node may have led, or null. Leadership transfers and the time after
-    /// healing count, since polling can miss those terms.
+    /// Returns the earliest time at which the damaged node may have been leader, or null. Polling can miss terms, so
+    /// the node is assumed to lead during transfers and after healing.
     /// </summary>
     private long? FindLead(RunRecord run, long started)
     {

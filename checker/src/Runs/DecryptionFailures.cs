@@ -27,8 +27,8 @@ internal static partial class DecryptionFailures
     private static partial Regex Failure();
 
     /// <summary>
-    /// Matches halt and key service errors, which are excluded: halts are reported as stops, and a key service may be
-    /// unreachable.
+    /// Matches errors that do not count as decryption failures: halts, which are reported separately, and errors of a
+    /// key service, which may be unreachable.
     /// </summary>
     [GeneratedRegex(@"\b(halt|kek|kms|vault)\b", Options, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Other();

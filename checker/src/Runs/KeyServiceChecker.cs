@@ -15,8 +15,8 @@ internal sealed class KeyServiceChecker : IChecker
     private const int CallsPerSecond = 1;
 
     /// <summary>
-    /// The minimum ratio of successful requests to allowed key service calls, so that a node that calls on every read
-    /// exceeds the allowance.
+    /// The check needs this many successful requests per allowed key service call. A node that calls the service on
+    /// every read then exceeds the allowance.
     /// </summary>
     private const int Margin = 3;
 

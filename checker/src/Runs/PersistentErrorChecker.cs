@@ -48,8 +48,8 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
         && entry.Attempt.Completion.Failure != Failure.ForeignReply && !PanicText.IsIn(entry.Error);
 
     /// <summary>
-    /// If no write succeeded while writes kept failing, returns the failures with the first error of that outage, which
-    /// may have begun during a fault. Later errors follow from the first.
+    /// Finds a period in which no write succeeded, possibly starting during a fault, or returns null. Returns only the
+    /// failures with its first recurring error, since later errors are consequences.
     /// </summary>
     private static List<AccountEntry>? FindOutage(List<AccountEntry> failures, RequestAccount account)
     {

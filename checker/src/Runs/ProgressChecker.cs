@@ -21,8 +21,8 @@ public sealed class ProgressChecker : IChecker
     private const double StalledSeconds = 14;
 
     /// <summary>
-    /// The idle time from which a replica is assumed never to have heard from its leader. The suite waits this long
-    /// only for such replicas.
+    /// The seconds without progress after which a replica is assumed never to have heard from its leader. The suite
+    /// gives up on other stalled replicas sooner.
     /// </summary>
     private const double UnreachedSeconds = 55;
 

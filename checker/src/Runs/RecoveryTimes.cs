@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>Measures how long a cluster takes to recover from faults.</summary>
 public static class RecoveryTimes
 {
     /// <summary>Returns a time for each fault that was healed, in the order of their injection.</summary>

@@ -144,8 +144,8 @@ public sealed class RefusalChecker : IChecker
     }
 
     /// <summary>
-    /// Finds evidence that a refused start was not caused by tampering: an untampered start refused with the same
-    /// error, or a refusal of the node's next untampered start.
+    /// Finds evidence that a node refused to start for a reason other than tampering. Either an untampered start failed
+    /// with the same error, or the node also refused its next untampered start.
     /// </summary>
     private static NodeStop? FindOtherReason(List<RunEvent> starts, ImmutableArray<NodeStop> stops, NodeStop tampered)
     {

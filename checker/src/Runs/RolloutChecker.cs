@@ -22,7 +22,8 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
     public string Name => Title;
 
     /// <summary>
-    /// Steps that the node is known to refuse in this cluster. They are listed, and leave the verdict alone.
+    /// The rollout steps that the node is known to refuse in this cluster. Their refusal is reported but does not
+    /// affect the verdict.
     /// </summary>
     public ImmutableArray<string> MayBeRefused { get; init; } = [];
 

@@ -18,8 +18,8 @@ internal sealed record Service(string Node, int Tries, long FirstTryIndex, long 
         Gather(node, table, healed, call => call.Node == node && IsWrite(call));
 
     /// <summary>
-    /// Measures a node's recovery in a run that sends writes only to the leader. It needs one successful operation
-    /// through this node and one write through any.
+    /// Measures a node's recovery when clients send writes only to the leader. Recovery requires a successful operation
+    /// on this node, and a successful write on any node.
     /// </summary>
     public static Service WithoutForwarding(string node, CallTable table, long healed)
     {

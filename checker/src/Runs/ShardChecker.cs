@@ -50,8 +50,9 @@ public sealed class ShardChecker : IChecker
     }
 
     /// <summary>
-    /// Returns an inconclusive finding if a probe after healing may have ended before the leader or a majority
-    /// reconnected; otherwise null. Each group has its own connections, so replies in other groups are no evidence.
+    /// Returns an inconclusive finding if test writes after healing may have failed because nodes were still
+    /// reconnecting; otherwise null. Replies from other Raft groups prove nothing, since each group has its own
+    /// connections.
     /// </summary>
     private static Finding? CheckRedial(RunRecord run, RunEvent probe)
     {

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>A stack that a node's runtime printed.</summary>
 /// <param name="Title">The heading, such as <c>Previous write by goroutine 7</c>.</param>
 /// <param name="Frames">Each as <c>function (file:line)</c>, innermost first.</param>
 public sealed record CallStack(string Title, ImmutableArray<string> Frames)

@@ -29,7 +29,7 @@ public sealed record CausePart([property: JsonPropertyName("shows")] string Sign
     public bool Truncated { get; init; }
 
     /// <summary>
-    /// The names of the incorrect state transitions that the violations report; null unless each has one.
+    /// The name of the incorrect state transition behind each violation; null if any violation lacks one.
     /// </summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -18,7 +18,6 @@ public sealed record CheckResult(
     /// </summary>
     public Explanation? Explanation { get; init; }
 
-    /// <summary>The features or properties that this checker reports as not tested.</summary>
     public ImmutableArray<Untested> NotTested { get; init; } = [];
 
     /// <summary>Whether the operations of each key were checked without regard to any others.</summary>

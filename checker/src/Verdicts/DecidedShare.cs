@@ -14,7 +14,7 @@ internal sealed record DecidedShare(string Workload, string Access, long Decided
     public const string SkippedReads = "skipped-reads";
 
     /// <summary>
-    /// The number of checked requests that were only required to return some mix of stored and sent values.
+    /// The number of requests checked only weakly: their replies could hold any mix of stored and sent values.
     /// </summary>
     public long Loose { get; init; }
 

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>A human-readable explanation of why a history is invalid.</summary>
 /// <param name="Text">Newline-terminated text that lists the operations involved and what each proves.</param>
 /// <param name="Svg">An optional diagram, as a complete SVG document.</param>
 public sealed record Explanation(string Text, string? Svg = null);

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Findings that data or keys on a disk are readable, or can be made so. Worst first.</summary>
+/// <summary>The kinds of finding in which a disk exposes data or keys to an attacker, worst first.</summary>
 internal static class ExposureKinds
 {
     public static readonly FindingKind KeyLeak = new("key-leak", RankedMechanisms.KeyLeak)

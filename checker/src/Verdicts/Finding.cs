@@ -33,8 +33,8 @@ public sealed record Finding(string Kind, string Message)
     public bool IsDoubt { get; init; }
 
     /// <summary>
-    /// The finding's subject: the <see cref="Untested.Name"/> by which a coverage gap can be waived, the command and
-    /// rule of a model violation, or a regular expression for an error that may merely be reworded.
+    /// What the finding is about. For a coverage gap, this is the <see cref="Untested.Name"/> that waives it. For a
+    /// model violation, it is the command and rule. For a possibly reworded error, it is a regular expression.
     /// </summary>
     public string? Subject { get; init; }
 
@@ -65,7 +65,8 @@ public sealed record Finding(string Kind, string Message)
     internal FindingFact? Fact { get; init; }
 
     /// <summary>
-    /// The most specific error category that fits the run, for an unrecognized error that may merely be reworded.
+    /// For an unrecognized error that may be a reworded known one, the most specific error category consistent with the
+    /// run.
     /// </summary>
     internal string? Means { get; init; }
 

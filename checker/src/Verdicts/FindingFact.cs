@@ -18,7 +18,9 @@ public enum FindingFact
     [JsonStringEnumMemberName("before-raft-cutover")]
     BeforeRaftCutover,
 
-    /// <summary>The last key change in the replaced sidecar was a storage rotation above the raft cutover.</summary>
+    /// <summary>
+    /// The replaced sidecar's last key change was a storage key rotation, made after Raft log encryption began.
+    /// </summary>
     [JsonStringEnumMemberName("encrypted-storage-rotation")]
     EncryptedStorageRotation,
 }

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>The finding kinds that checks of the client history report.</summary>
 internal static class HistoryKinds
 {
     public static readonly FindingKind Duplicated = new("duplicated", RankedMechanisms.WriteTwice);

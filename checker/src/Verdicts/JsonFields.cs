@@ -3,7 +3,6 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Helpers for reading and writing strings and lists in <c>verdict.json</c>.</summary>
 internal static class JsonFields
 {
     /// <exception cref="FormatException">It is null.</exception>

@@ -8,12 +8,15 @@ internal enum Lack
     /// <summary>A reason unrelated to node bugs, such as unreadable evidence, a limit or a suite failure.</summary>
     Other,
 
-    /// <summary>Clients were not served. Any disruption explains that.</summary>
+    /// <summary>A check is inconclusive because clients were not served. Any disruption can account for this.</summary>
     NotServed,
 
-    /// <summary>The plan or a replica did not get far enough. An earlier outage explains that.</summary>
+    /// <summary>
+    /// A check is inconclusive because the plan or a replica did not get far enough. An earlier outage can account for
+    /// this.
+    /// </summary>
     DidNotHappen,
 
-    /// <summary>A disk lacks data. Only an outage of its own node explains that.</summary>
+    /// <summary>A check lacked data on a node's disk. Only an outage of that node can account for this.</summary>
     NotOnDisk,
 }

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>
-/// The inconclusive findings that a retry may clear, because a slow or busy machine explains them. Any other kind,
-/// including a future one, reports something that the node did, and stays in the verdict.
+/// The kinds of inconclusive finding that a slow machine can cause, and a retry may therefore clear. Unlisted kinds are
+/// attributed to the node and stay in the verdict.
 /// </summary>
 internal static class LoadEffects
 {

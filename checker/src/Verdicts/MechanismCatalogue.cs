@@ -27,7 +27,8 @@ internal static class MechanismCatalogue
     public const string NodeRefused = "node-refused";
 
     /// <summary>
-    /// The failure mode assigned to stale reads that all came from one node. No single finding has it.
+    /// The failure mode of a group of stale reads that all came from one node. It is never assigned to a finding on its
+    /// own.
     /// </summary>
     public static Mechanism NodeBehind { get; } = new("node-behind", "one node served older values than the others", "a lagging node forwards the read to the leader or returns an error", MechanismScope.Key);
 
@@ -47,7 +48,8 @@ internal static class MechanismCatalogue
     public static bool IsSidecarLag(Finding finding) => KindCatalogue.Of(finding.Kind).IsSidecarLag;
 
     /// <summary>
-    /// Returns the availability impact of a failure mode or finding kind, since stored causes list both.
+    /// Returns how a failure affects availability. <c>name</c> may be a failure mode or a finding kind, since stored
+    /// results contain both.
     /// </summary>
     public static Disruption DisruptionOf(string name) => name == Cause.NodeDown
         ? Disruption.Stop

@@ -12,13 +12,14 @@ internal enum MechanismScope
     Key,
 
     /// <summary>
-    /// Explains client-visible anomalies on any key, since results depend on which replica responded.
+    /// A failure mode that explains client-visible anomalies on any key, since results depend on which replica
+    /// responded.
     /// </summary>
     Replicas,
 
     /// <summary>Explains the unavailability of the node, and of the cluster if quorum is lost.</summary>
     Node,
 
-    /// <summary>Explains no other findings, and is itself explained by any node being down.</summary>
+    /// <summary>A failure mode that explains no other findings. Any node being down can explain it.</summary>
     Service,
 }

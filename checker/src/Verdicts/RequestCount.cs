@@ -10,6 +10,6 @@ internal sealed record RequestCount(string Reason, string Detail, int Failed, in
 {
     public const string Unexplained = "unexplained", UnlistedError = "unlisted-error";
 
-    /// <summary>Whether its failures count against the run, unless a known issue explains them.</summary>
+    /// <summary>Whether this row's failed requests count against the run, unless a known issue explains them.</summary>
     internal bool IsOpen => Failed > 0 && Reason is Unexplained or UnlistedError or "starved-machine";
 }

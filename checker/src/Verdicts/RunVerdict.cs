@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>The result of checking a whole run: each checker's result, in order.</summary>
 public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
 {
     /// <summary>The root causes of the findings, in order of first appearance.</summary>

@@ -23,8 +23,8 @@ internal static class SuggestedLines
     ];
 
     /// <summary>
-    /// Ranks competing suggestions for one name, lowest first. <c>replicated</c> is the fallback when no checker has a
-    /// more specific one.
+    /// Ranks the inventory lines that checkers suggest for one name; the lowest wins. A <c>replicated</c> line is the
+    /// least specific and ranks last.
     /// </summary>
     private static int Rank(InventoryLine line) => line.Is switch
     {

@@ -13,7 +13,7 @@ public sealed record Untested(UntestedReason Reason, string Name, string Why)
     /// <summary>The id of the known issue that prevented the test, if one did.</summary>
     public string? Issue { get; init; }
 
-    /// <summary>For a new flag or call, the setting or scenario that a project says tests it.</summary>
+    /// <summary>The setting or scenario that the user's project declares as the test for a new flag or call.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? TestedBy { get; init; }

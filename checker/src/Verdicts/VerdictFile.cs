@@ -5,11 +5,9 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>
-/// <c>verdict.json</c>: <c>{"version":2,"verdict":"valid","results":[{"checker":"linearizable","verdict":"valid","looked":{"keys":3},"findings":[…]}],"causes":[…]}</c>.
-/// A finding has <c>kind</c> and <c>message</c>, and where they apply <c>doubt key node capture file offset time operations</c>; a cause has <c>mechanism what findings
-/// nodes keys first</c>, and where they are known <c>expected time after known</c>. Times are nanoseconds since the start of the run.
-/// Version 2 adds <c>not-tested</c> (of each result, and of all together), a finding's <c>subject variant frames</c>
-/// and a cause's <c>signature consequences not-accepted in-flight</c>, and <c>situations</c>. A file without a version is version 1.
+/// Reads and writes <c>verdict.json</c>, which holds the verdict, each checker's results and the causes. Times are
+/// nanoseconds since the start of the run. Version 2 adds untested items, coverage situations, and more details of
+/// findings and causes. A file without a version is version 1.
 /// </summary>
 public static class VerdictFile
 {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Converts verdicts to and from their names in files and reports.</summary>
 public static class VerdictName
 {
     public static string Of(Verdict verdict) => verdict switch

@@ -54,13 +54,10 @@ public sealed class ElastickvClusterBuilder
     public ElastickvClusterBuilder WithKek(ReadOnlyMemory<byte> kek) =>
         kek.Length == ClusterConfiguration.KekSize ? new(_configuration with { IsEncrypted = true, Kek = kek.ToArray() }) : throw new ArgumentException($"a KEK has {ClusterConfiguration.KekSize} bytes, not {kek.Length}", nameof(kek));
 
-    /// <summary>Sets an environment variable on every node.</summary>
     public ElastickvClusterBuilder WithEnvironment(string name, string value) => new(_configuration with { Environment = _configuration.Environment.SetItem(name, value) });
 
-    /// <summary>Appends flags to every node's command line.</summary>
     public ElastickvClusterBuilder WithFlags(params string[] flags) => new(_configuration with { Flags = _configuration.Flags.AddRange(flags) });
 
-    /// <summary>Adds a label to all of the cluster's Docker resources.</summary>
     public ElastickvClusterBuilder WithLabel(string name, string value) => new(_configuration with { Labels = _configuration.Labels.SetItem(name, value) });
 
     /// <summary>Sets the name prefix of the cluster's Docker resources. The default is random.</summary>

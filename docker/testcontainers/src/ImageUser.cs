@@ -11,7 +11,6 @@ internal sealed record ImageUser(int Uid, int Gid)
 {
     public static readonly ImageUser Root = new(0, 0);
 
-    /// <summary>Formats the user as <c>uid:gid</c>.</summary>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Uid}:{Gid}");
 
     /// <param name="user">The image's <c>USER</c>: empty for root, numbers or names, with an optional group.</param>

@@ -13,7 +13,6 @@ internal sealed record Subnets(int Number)
     private const int Count = 64 * 256;
     private const int FirstNode = 11;
 
-    /// <summary>Returns a sequence of candidate subnets to try.</summary>
     public static IEnumerable<Subnets> From(uint start, int tries) =>
         Enumerable.Range(0, tries).Select(i => new Subnets((int)((start + (uint)i * 7919) % Count)));
 

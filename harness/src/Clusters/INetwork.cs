@@ -74,9 +74,7 @@ public interface INetwork
         await condition.ApplyAsync(this, from, to, cancellationToken);
     }
 
-    /// <summary>Removes all faults from one link.</summary>
     Task HealAsync(string from, string to, CancellationToken cancellationToken);
 
-    /// <summary>Removes all faults from all links.</summary>
     Task HealAllAsync(CancellationToken cancellationToken);
 }

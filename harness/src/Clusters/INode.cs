@@ -13,7 +13,6 @@ public interface INode
     /// <summary>The node's <c>--raftId</c>: <c>n1</c>, <c>n2</c>, …</summary>
     string Id { get; }
 
-    /// <summary>The RESP endpoint for clients.</summary>
     IPEndPoint Redis { get; }
 
     /// <summary>The DynamoDB endpoint for clients, if the node serves that protocol.</summary>

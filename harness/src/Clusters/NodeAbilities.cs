@@ -26,7 +26,6 @@ public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
     /// <summary>Whether the node accepts <c>--encryption-rotate-on-startup</c>.</summary>
     public bool RotatesOnStartup { get; init; }
 
-    /// <summary>Whether the node accepts <c>--kekUri</c>.</summary>
     public bool TakesKekUri { get; init; }
 
     /// <summary>The snapshot offload program; null if it is not installed.</summary>

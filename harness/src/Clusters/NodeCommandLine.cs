@@ -128,7 +128,6 @@ public sealed class NodeCommandLine
         return [.. arguments, .. optional, .. node.ExtraArguments];
     }
 
-    /// <summary>Returns a node's start arguments with a change applied.</summary>
     internal ImmutableArray<string> Start(NodeSettings node, StartChange change) =>
         change.Apply(Start(node), hasLearnerFlag: HasFlag(StartChange.LearnerFlag));
 

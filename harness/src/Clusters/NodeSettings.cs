@@ -47,7 +47,6 @@ public sealed record NodeSettings
     /// <summary>All members, this node included, as this node sees them.</summary>
     public required ImmutableArray<NodePeer> Members { get; init; }
 
-    /// <summary>Name of a planted defect; null for none.</summary>
     public string? Defect { get; init; }
 
     /// <summary>Whether the encryption flags are left out.</summary>
@@ -66,6 +65,5 @@ public sealed record NodeSettings
     /// <summary>The pprof bearer token, which nodes require on non-loopback addresses.</summary>
     internal string? PprofToken { get; init; }
 
-    /// <summary>The settings shared by all nodes.</summary>
     internal NodeTuning Tuning { get; init; } = NodeTuning.Default;
 }

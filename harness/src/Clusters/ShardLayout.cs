@@ -14,7 +14,7 @@ public static class ShardLayout
     private const string TableRoute = "!ddb|route|table|";
 
     /// <summary>
-    /// The key prefixes whose keys are assigned to groups individually, with the number of such keys.
+    /// The key prefixes whose keys are spread over the Raft groups one by one, and how many keys are spread.
     /// </summary>
     private static readonly (char Letter, int Keys)[] Interleaved = [('b', 10), ('l', 100), ('r', 100)];
 

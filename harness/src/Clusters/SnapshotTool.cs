@@ -9,7 +9,7 @@ public sealed record SnapshotTool(string Program, string RunDirectory)
 {
     public const string Name = "elastickv-snapshot-offload";
 
-    /// <summary>The node's binary if it has the tool's commands; otherwise the tool beside it or on the PATH.</summary>
+    /// <summary>Locates the snapshot tool: built into the node's binary, beside that binary, or on the PATH.</summary>
     internal static SnapshotTool? Find(bool isInBinary, string? binary, string runDirectory)
     {
         var program = (Environment.GetEnvironmentVariable("PATH") ?? "")

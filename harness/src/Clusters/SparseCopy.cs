@@ -17,7 +17,6 @@ internal static class SparseCopy
         File.SetUnixFileMode(target, File.GetUnixFileMode(source) | UnixFileMode.UserRead);
     }
 
-    /// <summary>Copies a stream to a new sparse file.</summary>
     public static async Task CopyAsync(Stream from, string target, CancellationToken cancellationToken)
     {
         await using var to = new FileStream(target, FileMode.CreateNew, FileAccess.Write, FileShare.Read, bufferSize: 0);

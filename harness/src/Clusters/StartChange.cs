@@ -65,15 +65,15 @@ public sealed record StartChange
     /// <summary>Whether the node bootstraps a single-member group.</summary>
     internal bool IsAlone { get; init; }
 
-    /// <summary>Whether the KEKs, the id and the join flags of earlier changes are dropped instead of kept.</summary>
+    /// <summary>Whether this start discards the KEKs, build, Raft id and join flags set for earlier starts.</summary>
     internal bool IgnoresEarlier { get; init; }
 
-    /// <summary>Whether the KEK file is not one of the cluster's.</summary>
+    /// <summary>Whether this start uses a substitute for the cluster's KEK file.</summary>
     internal bool HasOwnKek => Kek is not null || KekPlace != KekPlace.File;
 
     /// <summary>
-    /// Carries over the persistent parts of an earlier change: the KEKs and build unless overridden, and the join flags
-    /// and id until the node joins again.
+    /// Inherits unset KEKs, build and join flags from an earlier start. Also inherits the Raft id, unless this start
+    /// joins the group anew.
     /// </summary>
     internal StartChange InheritFrom(StartChange earlier) => IgnoresEarlier ? this : this with
     {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>The status of a preflight check.</summary>
 public enum Grade
 {
     Good,

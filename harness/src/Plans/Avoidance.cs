@@ -5,7 +5,6 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <summary>The workarounds and exclusions that keep a known bug from masking others. The verdict lists both.</summary>
 public sealed record Avoidance
 {
-    /// <summary>The id of the known issue.</summary>
     public string Issue { get; init; } = "";
 
     /// <summary>The names of the workarounds to apply; see <see cref="Workaround"/>.</summary>

@@ -27,7 +27,7 @@ internal static class AvoidanceForecast
             : $"known issues remove {faults} from this scenario; to run all of it, add --drop-known {issues}";
     }
 
-    /// <summary>The position of the last rollout step that the healing of a fault waits for; -1 for none.</summary>
+    /// <summary>Returns the position of the last rollout step that must precede a fault's healing, or -1.</summary>
     public static int LastStepBeforeHealing(Plan plan, FaultBeginStep fault) =>
         LastStepBefore(plan, step => (step as FaultEndStep)?.Fault == fault.Id);
 

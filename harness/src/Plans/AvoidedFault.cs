@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// </param>
 public sealed record AvoidedFault(string Fault)
 {
-    /// <summary>Selects every fault.</summary>
+    /// <summary>Selects every fault except those marked harmless.</summary>
     public const string All = "all";
 
     /// <summary>Selects every fault that starts a node again.</summary>
@@ -60,8 +60,8 @@ public sealed record AvoidedFault(string Fault)
     public double Seconds { get; init; }
 
     /// <summary>
-    /// Whether, after step <see cref="From"/>, each matching fault must also wait for this rule's conditions, such as
-    /// <c>Entries</c>, following the previous one.
+    /// Whether matching faults are spaced apart after step <see cref="From"/>. This rule's conditions, such as
+    /// <c>Entries</c>, must be met again after each fault.
     /// </summary>
     public bool Spaced { get; init; }
 
@@ -77,8 +77,8 @@ public sealed record AvoidedFault(string Fault)
     internal int Last => Until is null ? int.MaxValue : RolloutAction.Position(Until);
 
     /// <summary>
-    /// Checks whether the rule matches a fault. A fault without targets represents its whole kind, and does not match a
-    /// rule for one variant.
+    /// Checks whether the rule matches a fault. A rule for one variant matches only faults that have been given
+    /// targets.
     /// </summary>
     internal bool Selects(Fault fault) =>
         SelectsKind(fault) && (Way is null || (!fault.Targets.IsEmpty && (fault as IHasWays)?.Way == Way));
@@ -100,7 +100,6 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>Checks whether the rule applies during the rollout step at this position.</summary>
     internal bool AppliesDuring(int position) => First <= position && position <= Last;
 
-    /// <summary>Describes the exclusion window for reports.</summary>
     internal string DescribeWindow()
     {
         var way = (Way is null ? "" : $" as \"{Way}\"") + (Except is null ? "" : $" (except {Except})");

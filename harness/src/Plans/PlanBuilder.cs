@@ -18,7 +18,6 @@ public sealed class PlanBuilder
     /// <summary>The id of the step that was written last; null before the first.</summary>
     public string? LastId => _steps.Count == 0 ? null : _steps[^1].Id;
 
-    /// <summary>The id of the step that heals a fault.</summary>
     public static string HealId(string fault) => $"{fault}-end";
 
     /// <summary>The kinds of faults in some steps, in the order in which they first occur.</summary>

@@ -54,7 +54,6 @@ public static class PlanCoverage
         || (avoidance.LeadersApart && fault.ScattersLeaders)
         || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
 
-    /// <summary>Everything that the settings avoid.</summary>
     internal static IEnumerable<AvoidedSubject> ListAvoided(PlanSettings settings) =>
         from avoidance in settings.Avoid
         from subject in List(avoidance, settings)

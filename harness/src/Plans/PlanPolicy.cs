@@ -11,7 +11,7 @@ internal sealed record PlanPolicy
     /// <summary>Whether faults and key operations after the rollout are left out when the run falls behind.</summary>
     public required bool DropsLateSteps { get; init; }
 
-    /// <summary>Whether faults last longer on a node with slow elections.</summary>
+    /// <summary>Whether fault durations are extended for builds that are slow to elect a leader.</summary>
     public required bool ScalesFaults { get; init; }
 
     /// <summary>Whether the run is inconclusive if any planned fault, step or trigger event is missed.</summary>

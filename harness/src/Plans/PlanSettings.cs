@@ -13,7 +13,9 @@ public sealed record PlanSettings
 {
     public required int Nodes { get; init; }
 
-    /// <summary>How long faults are injected. Steps not begun after 2.5 times as long are dropped.</summary>
+    /// <summary>
+    /// The planned duration of fault injection. Steps not begun within 2.5 times this duration are dropped.
+    /// </summary>
     public required TimeSpan TimeLimit { get; init; }
 
     /// <summary>The target operations per second across all workers.</summary>
@@ -37,10 +39,11 @@ public sealed record PlanSettings
     /// <summary>The kind of data that pads values to their size.</summary>
     public ValueShape ValueShape { get; init; }
 
-    /// <summary>The names of the requested faults.</summary>
     public required ImmutableArray<string> Faults { get; init; }
 
-    /// <summary>Whether each rollout step is followed by the episodes of <see cref="Fault.PlanBehindStep"/>.</summary>
+    /// <summary>
+    /// Whether faults are injected after every rollout step, as planned by <see cref="Fault.PlanBehindStep"/>.
+    /// </summary>
     public bool EveryPhase { get; init; }
 
     /// <summary>
@@ -117,7 +120,6 @@ public sealed record PlanSettings
     /// <summary>The exclusions and workarounds for known issues.</summary>
     public ImmutableArray<Avoidance> Avoid { get; init; } = [];
 
-    /// <summary>Whether a known issue asks for any workaround.</summary>
     internal bool UsesWorkarounds => Avoid.Any(avoidance => !avoidance.Workarounds.IsEmpty);
 
     /// <summary>Instances of the required workarounds, used to query their plan constraints.</summary>

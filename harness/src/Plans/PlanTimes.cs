@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>Estimates a plan's step times and total duration.</summary>
 public static class PlanTimes
 {
     /// <summary>
@@ -15,7 +14,6 @@ public static class PlanTimes
     /// <summary>The average log entries per client operation, assuming that half are writes.</summary>
     private const double EntriesPerOperation = 0.5;
 
-    /// <summary>The typical duration of a rollout call.</summary>
     private static readonly TimeSpan RolloutCall = TimeSpan.FromSeconds(0.1);
     private static readonly TimeSpan NodeStart = TimeSpan.FromSeconds(1);
 

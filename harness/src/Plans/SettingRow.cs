@@ -12,10 +12,8 @@ internal sealed record SettingRow
 
     public required string Name { get; init; }
 
-    /// <summary>Arguments for the node's command line.</summary>
     public ImmutableArray<string> Args { get; init; } = [];
 
-    /// <summary>Variables for the node's environment.</summary>
     public ImmutableSortedDictionary<string, string> Env { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
     /// <summary>The texts of files by name. In an argument, <c>${files}</c> stands for their folder.</summary>

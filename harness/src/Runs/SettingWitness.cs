@@ -29,8 +29,8 @@ internal static class SettingWitness
     }
 
     /// <summary>
-    /// Checks the node's log or metrics for evidence that a setting took effect. A setting with only flags and no
-    /// expected output counts if the node is running.
+    /// Checks the node's log or metrics for evidence that a setting took effect. For a flags-only setting with no
+    /// expected output, a running node is evidence enough.
     /// </summary>
     private static async Task<bool> IsShownAsync(SettingRow row, INode node, CancellationToken cancellationToken) =>
         row switch

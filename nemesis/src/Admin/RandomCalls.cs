@@ -8,8 +8,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Nemesis.Admin;
 
 /// <summary>
-/// Generates admin calls with random and boundary values. Their keys cannot be unwrapped, so all must be rejected (spec
-/// §7.2).
+/// Generates admin calls with random and boundary values. A node must reject them all, because it cannot unwrap their
+/// data keys (spec §7.2).
 /// </summary>
 /// <param name="limit">The timeout of each call.</param>
 internal sealed class RandomCalls(IClusterControl control, INode node, SeededRandom random, TimeSpan limit)

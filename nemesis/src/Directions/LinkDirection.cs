@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>The direction of network traffic relative to a node.</summary>
 public enum LinkDirection
 {
     /// <summary>Traffic from other nodes to the target.</summary>

@@ -28,8 +28,8 @@ public sealed record AdminRandom : Fault
         "Sends the leader hundreds of admin calls with random fields. It must reject each one.";
 
     /// <summary>
-    /// The rollout step that must precede this fault: the key bootstrap, since before it a call that proposes a first
-    /// key is legitimate.
+    /// The rollout step that must come first: the key bootstrap. Until then, a node may legitimately accept a first
+    /// key.
     /// </summary>
     public override string? After => RolloutAction.Bootstrap;
 

@@ -45,7 +45,7 @@ public sealed record IncapableNewcomer : MembershipFault
     } = Keyless;
 
     /// <summary>
-    /// The report wording for <see cref="Way"/>, whose own values are stored in plans and cannot change.
+    /// Describes the joining member's defect for reports. <see cref="Way"/> cannot be reworded, because plans store it.
     /// </summary>
     private string Problem => Way switch
     {

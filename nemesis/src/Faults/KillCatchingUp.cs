@@ -75,8 +75,8 @@ internal sealed record KillCatchingUp : PartitionFault
     }
 
     /// <summary>
-    /// Waits until the node is applying its backlog; returns false if that moment is missed. Store growth also counts,
-    /// since the status may update only afterwards.
+    /// Waits until the node is applying its backlog; returns false if that moment is missed. Also watches the store's
+    /// size, since the node's status may update too late.
     /// </summary>
     private static async Task<bool> WaitUntilApplyingAsync(
         FaultScene scene, INode node, LogPosition before, long size, ulong target, CancellationToken cancellationToken)

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Drops one Raft group's replies to the transaction coordinator while the other groups stay reachable. Kills, pauses
-/// and partitions affect all groups at once.
+/// Drops one Raft group's replies to the transaction coordinator. Unlike kills, pauses and partitions, this leaves the
+/// other groups reachable.
 /// </summary>
 internal sealed record LoseReplies : LinkFault
 {

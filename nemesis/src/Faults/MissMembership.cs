@@ -59,8 +59,8 @@ internal sealed record MissMembership : MembershipFault
     }
 
     /// <summary>
-    /// Promotes the learner while the follower is partitioned. Returns a compacted index after the promotion, or null
-    /// on failure.
+    /// Promotes the learner while the follower is partitioned, and waits until the leader has compacted that entry.
+    /// Returns the leader's log index just after the promotion, or null on failure.
     /// </summary>
     private static async Task<ulong?> PromoteWithoutAsync(
         FaultScene scene, INode learner, INode leader, INode follower, CancellationToken stop)

@@ -39,7 +39,10 @@ public sealed record NewKek : NodeFault
 
     public override bool RestartsNodes => true;
 
-    /// <summary>Always true, because the fault's two variants must run before and after a rewrap.</summary>
+    /// <summary>
+    /// Always true: the fault must be requested by name, because one variant must precede a key rewrap and the other
+    /// follow it.
+    /// </summary>
     public override bool OnlyByName => true;
 
     public override string? After => RolloutAction.RotateRaft;

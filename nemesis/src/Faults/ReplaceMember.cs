@@ -19,7 +19,6 @@ public sealed record ReplaceMember : MembershipFault
 
     public override bool StopsNodes => true;
 
-    /// <summary>Whether the node rejoins as a learner first, rather than directly as a voter.</summary>
     public bool AsLearner { get; init; }
 
     public override Episode PlanEpisode(Chance chance) =>

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Delays a follower's default Raft group, which carries keys and cutovers, so that its other groups run ahead. The
-/// link is not cut, because a cutover polls every member on that port.
+/// Delays a follower's default Raft group, so that its other groups receive writes before it learns of key changes.
+/// Cutting the link would block cutovers, which query every member on that port.
 /// </summary>
 internal sealed record SlowGroup : NodeFault
 {

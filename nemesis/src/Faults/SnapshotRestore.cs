@@ -13,8 +13,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Replaces the cluster by one that is restored from a published snapshot. Clients wait meanwhile, so the snapshot has
-/// every acknowledged write. Each node keeps its latest sidecar, so its next epoch is unused.
+/// Restores the whole cluster from a published snapshot. Clients wait meanwhile, so the snapshot has every acknowledged
+/// write. Each node keeps its latest sidecar, to avoid reusing a nonce epoch.
 /// </summary>
 internal sealed record SnapshotRestore : Fault
 {

@@ -47,7 +47,8 @@ public sealed record WrongKek : MisstartFault
     protected override StartChange ChangeOf(FaultScene scene) => Files[Way](scene.Cluster);
 
     /// <summary>
-    /// Checks that the substitute KEK unwraps none of the node's keys. After a rewrap, it would be the correct KEK.
+    /// Checks whether the node must refuse the substitute KEK, because it unwraps none of the node's keys. After a
+    /// rewrap, the substitute is the correct KEK.
     /// </summary>
     protected override async Task<bool> MustRefuseAsync(FaultScene scene, INode victim, CancellationToken cancellationToken) =>
         await SidecarKeys.ReadAsync(victim, cancellationToken) is { } sidecar && sidecar.IsForeignTo(scene.Cluster.NextKek);

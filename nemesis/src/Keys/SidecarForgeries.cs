@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
 /// <summary>
-/// The invalid edits of <c>keys.json</c> (spec §4.2, §10.2). A node must refuse to start with any of them, except the
-/// wrong file mode.
+/// The invalid edits of <c>keys.json</c> (spec §4.2, §10.2). A node must refuse to start after one, unless it only
+/// changes the file mode or resets epochs that never advanced.
 /// </summary>
 internal static class SidecarForgeries
 {
@@ -28,7 +28,6 @@ internal static class SidecarForgeries
         [NodeTampered.ReadableSidecar] = new(content => content) { Mode = WorldReadable },
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>The descriptive names of all invalid sidecar edits.</summary>
     public static ImmutableArray<string> All { get; } = [.. ByName.Keys];
 
     /// <summary>Returns the named edit. It requires a sidecar with active storage and Raft keys.</summary>

@@ -8,7 +8,7 @@ internal sealed record SidecarForgery(Func<byte[], byte[]> Edit)
     public UnixFileMode? Mode { get; init; }
 
     /// <summary>
-    /// Whether the edit only lowers epochs, so that a node still in its first epoch need not refuse it.
+    /// Whether the edit only lowers nonce epochs. A node still in its first epoch may accept such an edit.
     /// </summary>
     public bool HasOnlyEarlierEpochs { get; init; }
 }

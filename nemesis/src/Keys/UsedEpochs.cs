@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
 /// <summary>
-/// Ensures that a node has durably registered a nonce epoch after its first, so that it can detect a sidecar with
-/// outdated epochs (spec §5.5).
+/// Makes a node durably register a second or later nonce epoch. The node can then detect a key file with outdated
+/// epochs (spec §5.5).
 /// </summary>
 internal static class UsedEpochs
 {

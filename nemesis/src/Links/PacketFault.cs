@@ -41,9 +41,7 @@ public abstract record PacketFault : LinkFault
         return string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.#}% of packets");
     }
 
-    /// <summary>
-    /// Returns why the fault is unsupported on a machine that can filter packets, or null if it is supported.
-    /// </summary>
+    /// <summary>Returns what the machine lacks for this fault besides packet filtering, or null if nothing.</summary>
     private protected virtual Obstacle? ObstacleToPackets(MachineAbilities machine) => null;
 
     /// <summary>Injects the fault on one directed link.</summary>

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Restarts a node with a changed configuration.</summary>
 internal static class ChangedStart
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);

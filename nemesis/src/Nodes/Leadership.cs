@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Transfers Raft leadership to or away from a given node.</summary>
 internal static class Leadership
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);

@@ -28,7 +28,6 @@ public abstract record MisstartFault : NodeFault, IHasWays
         init => field = Variant.Check(value, Ways);
     } = "";
 
-    /// <summary>The names of all misconfigurations that this fault supports.</summary>
     protected abstract ImmutableArray<string> Ways { get; }
 
     /// <summary>

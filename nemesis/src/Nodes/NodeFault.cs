@@ -7,7 +7,6 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// <summary>Base class for faults that are injected into and healed on each target node independently.</summary>
 public abstract record NodeFault : Fault
 {
-    /// <summary>The typical time for a restarted node to rejoin the cluster.</summary>
     protected static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(2);
 
     /// <summary>The typical recovery time of a node that refuses to start until its sidecar is rebuilt.</summary>

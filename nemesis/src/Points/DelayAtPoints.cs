@@ -33,7 +33,7 @@ internal sealed record DelayAtPoints : PointFault, IHasPoints
     public ImmutableArray<string> At { get; init; } = [];
 
     /// <summary>
-    /// Whether the fault counts as exercised even if no node slept, as for statements that run only at startup.
+    /// Whether the fault counts as tested even if no delay was reached, as with statements that run only at startup.
     /// </summary>
     public bool Optional { get; init; }
 

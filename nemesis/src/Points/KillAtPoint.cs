@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Points;
 /// </summary>
 internal sealed record KillAtPoint : PointFault
 {
-    /// <summary>The number of applied entries for which healing waits for a pending kill to fire.</summary>
+    /// <summary>How many applied log entries to wait for the node to kill itself before the fault is healed.</summary>
     private const ulong FiringEntries = 300;
 
     private static readonly TimeSpan FiringTimeout = TimeSpan.FromSeconds(20);

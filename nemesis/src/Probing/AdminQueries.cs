@@ -62,8 +62,8 @@ internal sealed record AdminQueries : ProbeFault
     }
 
     /// <summary>
-    /// Compares the epoch that a node reports with its sidecar. Skipped at epoch 0, which an unimplemented field also
-    /// reports.
+    /// Compares a node's reported nonce epoch with the one in its sidecar. Skips epoch 0, which looks the same as an
+    /// unimplemented field.
     /// </summary>
     private static async Task CompareEpochAsync(Prober prober)
     {
@@ -122,7 +122,6 @@ internal sealed record AdminQueries : ProbeFault
         prober.Record(node, reply is KeysReported keys ? keys with { From = before.Applied, Until = until } : reply);
     }
 
-    /// <summary>Compares the wrapped keys in an admin reply with those in the node's sidecar.</summary>
     private static async Task CompareKeysAsync(Prober prober, INode node, MapField<uint, ByteString> reply)
     {
         const string Same = "the bytes in the sidecar";
@@ -135,8 +134,8 @@ internal sealed record AdminQueries : ProbeFault
     }
 
     /// <summary>
-    /// Tries to retire the active and previous Raft keys while no snapshot covers the cutover, so that the log still
-    /// needs both.
+    /// Tries to retire the active and previous Raft keys while the log still needs them. Does nothing once a snapshot
+    /// covers the start of log encryption.
     /// </summary>
     private static async Task RetireRaftKeyAsync(Prober prober)
     {

@@ -18,8 +18,8 @@ internal sealed record KeyChange(
     EncryptionEntryKind Kind, uint Key, ImmutableArray<string> Command, Func<EncryptionAdmin, Task<ulong>> SendAsync)
 {
     /// <summary>
-    /// The same data key ids that the plan's rollout uses, so that it treats a step already performed by a probe as
-    /// done.
+    /// The data key ids that probes use. They match the rollout's ids, so the rollout recognizes a step that a probe
+    /// already performed.
     /// </summary>
     private const uint FirstStorage = 1, FirstRaft = 2, NextStorage = 3, NextRaft = 4;
 

@@ -77,7 +77,8 @@ internal sealed record KeyChangeRace : ProbeFault
     }
 
     /// <summary>
-    /// Returns the earlier cutover call to repeat during a rotation. It must return its original result.
+    /// Returns the completed cutover call to resend during a rotation. The node must answer the repeat with the
+    /// original result.
     /// </summary>
     private async Task<KeyChange[]> ListRepeatsAsync(Prober prober, INode leader) => Action switch
     {

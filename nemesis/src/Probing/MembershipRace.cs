@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>
-/// Concurrently adds and removes learners through all nodes. The learners never run, so this must precede the
-/// bootstrap, after which they would be refused.
+/// Concurrently adds and removes dummy learners through all nodes. Must precede the key bootstrap, after which learners
+/// that are not running are refused.
 /// </summary>
 internal sealed record MembershipRace : ProbeFault
 {
@@ -30,8 +30,8 @@ internal sealed record MembershipRace : ProbeFault
         base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
 
     /// <summary>
-    /// Races membership changes in every Raft group with clients paused. Each change compacts elastickv's log, so under
-    /// load followers would need snapshots (U-25).
+    /// Races membership changes in every Raft group. Clients are paused because each change compacts elastickv's log.
+    /// Under load, followers would then need snapshots, which can stall them (U-25).
     /// </summary>
     protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(() =>
         Task.WhenAll(Enumerable.Range(1, prober.Scene.Cluster.Groups).Select(prober.ForGroup).Select(RaceAsync)));

@@ -75,8 +75,8 @@ internal sealed record OptionalFeatures : ProbeFault
     }
 
     /// <summary>
-    /// Writes through the target as leader until it refuses or exceeds its write budget. A follower could not refuse
-    /// writes.
+    /// Sends writes until the target node refuses one or exceeds its key's write limit. The node must be leader, since
+    /// followers cannot refuse writes.
     /// </summary>
     private static async Task<ProbeAnswered> SpendBudgetAsync(Prober prober)
     {

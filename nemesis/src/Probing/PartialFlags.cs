@@ -31,7 +31,8 @@ internal sealed record PartialFlags : FlaglessFault
     public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
 
     /// <summary>
-    /// The comma-separated flags to omit. Omitting only the KEK is not an option, since no node starts that way.
+    /// The comma-separated encryption flags to omit. The KEK flag cannot be omitted alone, since the node would not
+    /// start.
     /// </summary>
     public string Way { get; init => field = Variant.Check(value, Every); } = EncryptionFlags.Enabled;
 

@@ -103,7 +103,9 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
     public async Task<ProbeAnswered> SendAsync(Func<INode, Task> send, INode node) =>
         Classify(await Refusal.OfAsync(_ => send(node), Stop));
 
-    /// <summary>Sends the call of a rollout step, with the rollout's own keys.</summary>
+    /// <summary>
+    /// Sends a node the admin call for an encryption rollout step, using the same keys as the run's real rollout.
+    /// </summary>
     public async Task SendStepAsync(string action, INode node) =>
         await (await Scene.Rollout.PrepareAsync(action, node, Timeout, Stop)).Send(node, Timeout, Stop);
 

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>
-/// Restarts a voter from a snapshot that includes a learner, and checks its member list before a promotion could
-/// restore a forgotten learner.
+/// Restarts a voter from a snapshot that lists a learner, and checks that the voter still knows the learner. The check
+/// precedes the learner's promotion, which could hide the loss.
 /// </summary>
 internal sealed record RestartWithLearner : ProbeFault
 {

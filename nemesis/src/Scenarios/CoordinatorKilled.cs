@@ -19,8 +19,8 @@ public sealed class CoordinatorKilled : Scenario
     private const int Kills = 8;
 
     /// <summary>
-    /// The number of kills that wait for a transaction lock on disk. They come first, while there is little data to
-    /// inspect.
+    /// The number of kills that are timed to a transaction lock appearing on disk. These kills come first, while the
+    /// disk is quick to inspect.
     /// </summary>
     private const int AimedKills = 4;
 

@@ -24,7 +24,8 @@ public sealed class CutoverCutShort : Scenario
     private const int Step = 15;
 
     /// <summary>
-    /// The seconds that links stay slow after the calls, so that they carry traffic even if the calls are skipped.
+    /// The seconds that links stay slow after the cutover calls. This lets the fault delay some traffic even if the
+    /// calls are skipped.
     /// </summary>
     private const double Linger = 0.5;
 

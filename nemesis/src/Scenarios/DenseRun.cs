@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Sends conflicting requests at the maximum rate through the rollout, a snapshot and a restart.</summary>
+/// <summary>
+/// Sends conflicting requests at the maximum rate during the rollout and a restart. With one Raft group, the run also
+/// includes a snapshot.
+/// </summary>
 /// <param name="seconds">How long the load lasts, apart from the restart.</param>
 internal sealed class DenseRun(string name, string subject, string workloads, int nodes, int? groups, int seconds)
     : Scenario
@@ -32,8 +35,8 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
     public override bool NeedsEncryption => false;
 
     /// <summary>
-    /// The number of seeds that the CI gate runs: one, or four on a single node, which has the highest throughput, or
-    /// five if the AWS workloads share that node.
+    /// The number of seeds that the CI gate runs. A single node has the highest throughput, so it gets four, or five
+    /// with the AWS workloads. Larger clusters get one.
     /// </summary>
     public override int Variants => (nodes, workloads) switch
     {

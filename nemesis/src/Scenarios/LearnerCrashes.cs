@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Kills a learner as soon as it reports its first snapshot, which must be durable by then. Runs before the bootstrap,
+/// Kills a learner as soon as it reports its first snapshot, which must then be durable. Runs before data keys exist,
 /// so that missing keys cannot mask the result.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -17,8 +17,8 @@ internal static class MissedStep
     private const int EntriesUntilCompacted = 250;
 
     /// <summary>
-    /// Performs a step while a follower's link is delayed, and partitions it before the entry arrives. An earlier
-    /// partition would fail the step's capability check.
+    /// Makes a follower miss a rollout step: delays its link, performs the step, and partitions it before the entry
+    /// arrives. Partitioning first would fail the step's check of all members.
     /// </summary>
     public static Script Miss(this Script script, string action)
     {

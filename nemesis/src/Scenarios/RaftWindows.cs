@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Tests Raft edge cases: a learner in place of a quorum, interrupted transfers and leader removal. Writes must resume
-/// after each, before the next can mask a stall.
+/// Tests a leader that has a learner but no quorum, interrupted leadership transfers, and leader removal. Writes must
+/// resume after each fault, so that the next fault cannot hide a stall.
 /// </summary>
 internal sealed class RaftWindows : Scenario
 {
@@ -30,7 +30,8 @@ internal sealed class RaftWindows : Scenario
     public override bool NeedsEncryption => false;
 
     /// <summary>
-    /// Sets a 1.5 s election timeout, so that the lease, which is 300 ms shorter, spans a client write and a read.
+    /// Sets a 1.5 s election timeout. The leader lease, 300 ms shorter, then lasts long enough for a client write and a
+    /// read.
     /// </summary>
     public override PlanSettings Settle(PlanSettings usual) =>
         usual with { ElectionTimeout = TimeSpan.FromSeconds(1.5) };

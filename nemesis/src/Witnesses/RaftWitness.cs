@@ -17,7 +17,7 @@ internal static class RaftWitness
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// Confirms that a node other than the targets became leader, delaying the fault's healing until then or until a
+    /// Confirms that a node other than the fault's targets became leader. Healing waits for that election, up to a
     /// timeout.
     /// </summary>
     public static Witness OtherLeaderElected { get; } = new(WitnessMoment.BeforeHealing, (trace, stop) =>

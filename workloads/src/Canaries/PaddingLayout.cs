@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Workloads.Canaries;
 internal readonly record struct PaddingLayout(byte? First, int Size, ValueShape Filling)
 {
     /// <summary>
-    /// The leading bytes to choose from: none, the envelope version 1 (spec §2.3), and its neighbours.
+    /// The possible first bytes of a test value: none, or 0 to 2, since an encryption envelope starts with 1 (spec
+    /// §2.3).
     /// </summary>
     private static readonly byte?[] Firsts = [null, 0, 1, 2];
 
@@ -18,7 +19,7 @@ internal readonly record struct PaddingLayout(byte? First, int Size, ValueShape 
     private static readonly int[] Sizes = [0, 64, 255, 256, 257, 4_095, 4_096, 65_535, 65_536, 65_537];
     private const int Largest = 1 << 20;
 
-    /// <summary>The average number of generated values per 1 MiB value.</summary>
+    /// <summary>On average, one in this many generated values is 1 MiB long.</summary>
     private const int LargestEvery = 100;
 
     private static readonly ValueShape[] Fillings = [ValueShape.Random, ValueShape.Text, ValueShape.Compressible];

@@ -72,8 +72,8 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
     }
 
     /// <summary>
-    /// Returns the key under which a canary is recorded. Index key values get <c>GROUP.index-key</c>, so that their
-    /// leaks can be identified.
+    /// Returns the history key for a canary value. Canaries in a secondary index's key attribute get
+    /// <c>GROUP.index-key</c>, so that their leaks can be told apart.
     /// </summary>
     protected override string? KeyOf(string? group, JsonNode text) =>
         text.Parent is { Parent: JsonObject } attribute && attribute.GetPropertyName() is "r" or ":r"

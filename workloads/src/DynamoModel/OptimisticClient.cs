@@ -66,7 +66,10 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
         return new JsonObject { [list.Count > seen ? "Update" : "ConditionCheck"] = action };
     }
 
-    /// <summary>Does a step on the client's copy of its list, and returns it with what it read.</summary>
+    /// <summary>
+    /// Applies one read or append to the client's copy of a list. Returns the operation, with a read's result filled
+    /// in.
+    /// </summary>
     private static OperationValue Apply(OperationValue step, List<string> list)
     {
         if (ReadingCalls.IsRead(step))

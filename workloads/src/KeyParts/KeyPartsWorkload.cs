@@ -9,7 +9,8 @@ using Elastickv.Jepsen.Workloads.Mixes;
 namespace Elastickv.Jepsen.Workloads.KeyParts;
 
 /// <summary>
-/// Writes markers where a node keeps user data in row keys, for <see cref="ReadableKeysChecker"/> to search for.
+/// Writes unique markers as key names, set members and other user data that nodes keep in row keys.
+/// <see cref="ReadableKeysChecker"/> searches the disks for them.
 /// </summary>
 public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
 {

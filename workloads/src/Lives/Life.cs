@@ -54,10 +54,10 @@ internal sealed class Life
     /// <summary>This sequence's steps up to and including the node's latest start.</summary>
     public Life LastStart => Step.IsStart ? this : Parent!.LastStart;
 
-    /// <summary>Whether the follower of a pair was stopped and has not been started since.</summary>
+    /// <summary>Whether the follower of a two-node cluster is currently stopped.</summary>
     public bool IsFollowerDown => Has("stop-follower", after: LastStart.Depth);
 
-    /// <summary>Whether the sequence ends with a client write, as every step does in a two-node cluster.</summary>
+    /// <summary>Whether a client write ends the last step. Always true in a two-node cluster.</summary>
     public bool IsWritten => IsPair || Step.Name == "write";
 
     /// <summary>Whether the last step is a rotation that does not wait for the follower to register.</summary>

@@ -106,8 +106,8 @@ internal sealed class LifeCalls(LifeContext step)
     }
 
     /// <summary>
-    /// Sends a second admin call while a paused follower blocks the first. The follower is promoted to voter
-    /// beforehand, except for cutovers, which also wait for learners.
+    /// Overlaps two admin calls by pausing a follower so that the first call blocks. The follower is first promoted to
+    /// voter, unless that call is a cutover, which also waits for learners.
     /// </summary>
     private async Task OverlapAsync(string first, string second, bool cancels)
     {

@@ -9,7 +9,9 @@ using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Writes two new values in a step, and reads back all acknowledged ones.</summary>
+/// <summary>
+/// The client of a node lifecycle test. It writes two new values per call, and reads back all acknowledged values.
+/// </summary>
 internal sealed class LifeClient(LifeContext step)
 {
     /// <summary>

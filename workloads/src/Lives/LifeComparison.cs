@@ -153,7 +153,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     }
 
     /// <summary>
-    /// Queues tests for extension by another step, if their node either exited or completed the last step normally.
+    /// Queues lifecycle tests to be extended by one more step. A test qualifies if its node exited or its last step
+    /// completed normally.
     /// </summary>
     private void Offer(List<LifeTrial> trials, LifeExplorer explorer, LifeLane lane)
     {

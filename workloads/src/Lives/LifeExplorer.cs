@@ -33,8 +33,8 @@ internal sealed class LifeExplorer(ulong seed)
     }
 
     /// <summary>
-    /// Returns a batch of new tests that each add one step to the same sequence; empty if tiers up to <c>lastTier</c>
-    /// are exhausted.
+    /// Returns the next batch of lifecycle tests, each extending the same earlier test by one step. Empty if none is
+    /// left up to priority <c>lastTier</c>.
     /// </summary>
     public List<Life> Take(int lastTier, object lane)
     {

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Decides which violations and differences count, confirms them, and keeps one for each cause.</summary>
+/// <summary>
+/// Collects the violations and differences between builds that node lifecycle tests find. Confirms them by replay and
+/// keeps one per cause.
+/// </summary>
 /// <param name="fails">Returns whether a difference fails the comparison, given the approved changes.</param>
 internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fails, Action<string> progress)
 {
@@ -29,7 +32,10 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     public IEnumerable<TwinDifference> Differences => _found.Values
         .OrderBy(one => one.Requests.Length).ThenBy(one => one.Cause, StringComparer.Ordinal);
 
-    /// <summary>Receives each failing difference as soon as it is confirmed and shrunk.</summary>
+    /// <summary>
+    /// A callback for each difference between builds that fails the comparison, once its test is confirmed and
+    /// minimized.
+    /// </summary>
     public Action<TwinDifference>? Proven { get; init; }
 
     public int Failures => _found.Values.Count(fails);
@@ -37,7 +43,9 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     /// <summary>Whether enough distinct failures were found to end the search.</summary>
     public bool IsFull => Failures >= MaxFailures;
 
-    /// <summary>Describes the facts that differed once, but also vary within one build.</summary>
+    /// <summary>
+    /// Describes the differences between builds that did not repeat or that also occur within the base build.
+    /// </summary>
     public IEnumerable<string> ListVarying() =>
         _varying.Select(one => $"{one.Key} after {one.Value}: it did not repeat, or the base varies too");
 
@@ -68,8 +76,8 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     }
 
     /// <summary>
-    /// Checks the results of a test's consecutive steps. Returns the latest results of those that further steps may
-    /// follow.
+    /// Checks the results of a lifecycle test's steps, replaying suspicious ones. Returns the results of the steps from
+    /// which the test may be extended.
     /// </summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
@@ -137,8 +145,8 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     }
 
     /// <summary>
-    /// Replays a test to confirm its differences. Returns the latest outcomes, or null if a difference fails the
-    /// comparison.
+    /// Replays a test to confirm that two builds differ. Returns the latest results, or null if a difference fails the
+    /// comparison or enough failures were already found.
     /// </summary>
     private async Task<LifeTrial?> ConfirmAsync(List<LifeChange> changes, LifeLane lane, CancellationToken stop)
     {

@@ -19,8 +19,8 @@ internal static class LifeOffers
     };
 
     /// <summary>
-    /// Lists a test's one-step extensions, each with its earliest priority tier and a key that distinguishes it from
-    /// similar tests.
+    /// Lists the lifecycle tests formed by adding one step. Each comes with its priority tier and a label that
+    /// distinguishes it from similar tests.
     /// </summary>
     /// <param name="exit">The signature of the node's exit or refusal; null if it runs.</param>
     public static IEnumerable<(Life Next, int Tier, string Detail)> List(Life life, string? exit) => life switch
@@ -34,8 +34,8 @@ internal static class LifeOffers
     };
 
     /// <summary>
-    /// Lists a test's state features other than the rollout phase, such as rotations and snapshots. Lower-priority
-    /// tiers repeat steps for each feature.
+    /// Lists what a lifecycle test has done besides the rollout, such as rotations and snapshots. Lower-priority tests
+    /// retry steps in each of these states.
     /// </summary>
     public static string[] ListFeatures(Life life)
     {
@@ -54,8 +54,8 @@ internal static class LifeOffers
     }
 
     /// <summary>
-    /// Checks whether a test has top priority (tier 0): a rollout with writes in each phase, then at most two steps
-    /// plus any that finish a procedure, such as a KEK rotation.
+    /// Checks whether a lifecycle test has top priority (tier 0). Such tests write in each rollout phase, then take at
+    /// most two more steps. Steps that finish a procedure, like KEK rotation, are not counted.
     /// </summary>
     private static bool IsCore(Life next)
     {
@@ -137,7 +137,8 @@ internal static class LifeOffers
     };
 
     /// <summary>
-    /// Lists the kinds of key changes, starts and snapshots later than step <c>after</c>, alphabetically.
+    /// Lists the distinct kinds of step after step <c>after</c>, alphabetically. Includes only key changes, starts and
+    /// snapshots.
     /// </summary>
     private static List<string> ListChanges(Life life, int after) =>
     [

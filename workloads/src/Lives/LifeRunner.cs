@@ -30,7 +30,7 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
 
     private LifeContext? _running;
 
-    /// <summary>Adds the settings that the step <c>snapshot</c> needs.</summary>
+    /// <summary>Configures snapshots as the <c>snapshot</c> step of a lifecycle test requires.</summary>
     public static NodeTuning Tune(NodeTuning tuning, int groups) =>
         tuning with { Groups = groups, SnapshotCount = LifeCalls.SnapshotCount, CatchUpEntries = 1 };
 

@@ -15,7 +15,7 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
     private const int MaxUses = 70;
     private const double RacingWrites = 0.2;
 
-    /// <summary>The average number of reads per read that may target a retired key group.</summary>
+    /// <summary>One read in this many chooses among all key groups, including retired ones.</summary>
     private const int LookBack = 8;
 
     private readonly Generation[] _hot =
@@ -27,7 +27,7 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
 
     public static bool IsShared(Invocation invocation) => !invocation.Key!.Contains('.', StringComparison.Ordinal);
 
-    /// <summary>The name of the keys that only the operation in this slot uses.</summary>
+    /// <summary>Returns the name of a key group that only one operation uses.</summary>
     public string Private(OperationSlot slot) => FormattableString.Invariant($"{keys.Letter}{slot.Index}.own");
 
     public string Next() => random.Pick(_hot).Name;
@@ -35,8 +35,8 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
     public string NextToRead() => random.Next(LookBack) == 0 ? keys.Name(random.Next(_count)) : Next();
 
     /// <summary>
-    /// Returns the probability of racing an operation against a copy of itself: zero unless it writes an active group
-    /// with no pending write.
+    /// Returns the probability of sending an operation twice concurrently. It is zero except for a write to an active
+    /// key group that has no unresolved write.
     /// </summary>
     public double RaceShare(Invocation invocation) =>
         invocation.Function != FunctionName.Read

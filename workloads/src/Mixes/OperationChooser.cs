@@ -15,8 +15,8 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
     private const int MaxDraws = 50;
 
     /// <summary>
-    /// The number of disallowed operations generated before a client gives up its turn, since each counts as a use of
-    /// its key.
+    /// The number of disallowed operations that a client generates before giving up its turn. It is low because even an
+    /// unsent operation counts toward its key's use limit.
     /// </summary>
     private const int MaxRefusals = 3;
 

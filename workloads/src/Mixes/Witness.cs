@@ -19,8 +19,8 @@ public sealed record Witness(string Absence, ImmutableArray<string> Commands)
     public Func<Completion, bool> Holds { get; init; } = _ => true;
 
     /// <summary>
-    /// Creates a qualifying operation that the normal generator would not produce, or returns null if that is not yet
-    /// possible.
+    /// Creates an operation that meets this coverage requirement, when the normal generator would not. Returns null if
+    /// none is possible yet.
     /// </summary>
     public Func<OperationSlot, Invocation?>? Generate { get; init; }
 
@@ -37,8 +37,8 @@ public sealed record Witness(string Absence, ImmutableArray<string> Commands)
     public bool IsAbsentFromEarlyRuns { get; init; }
 
     /// <summary>
-    /// Whether the operation must succeed only in runs that attempted it. Used for operations added after a workload's
-    /// release.
+    /// Whether runs that never attempted the operation are exempt from this requirement. Set for operations added after
+    /// a workload's release.
     /// </summary>
     internal bool IsDueOnceTried { get; init; }
 

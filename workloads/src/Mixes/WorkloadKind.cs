@@ -20,7 +20,7 @@ public sealed record WorkloadKind(string Name, char Letter, string Summary, Func
     /// <summary>Whether the workload is part of the default mix.</summary>
     public bool IsUsual { get; init; } = true;
 
-    /// <summary>The optional protocol that the workload requires, or null if every node supports it.</summary>
+    /// <summary>The optional protocol that the workload requires; null if it needs none.</summary>
     public string? Protocol { get; init; }
 
     /// <summary>

@@ -30,7 +30,9 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
     private const int UsesOfKey = 60;
     private const int OperationsPerSortedOne = 4;
 
-    /// <summary>A queue that is never written. The number is odd, so that its pops block.</summary>
+    /// <summary>
+    /// The number of a queue that stays empty. It is odd, because odd-numbered queues use blocking pops.
+    /// </summary>
     private const int IdleQueue = 1_000_001;
 
     /// <summary>The timeout of a blocking pop, well below the client's request timeout.</summary>

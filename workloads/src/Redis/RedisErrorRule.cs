@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 public sealed record RedisErrorRule(string Text, bool AtStart, OperationType Write, OperationType Read)
 {
     /// <summary>
-    /// Whether the error proves only that the last attempt failed. It is transient, so a forwarding follower's earlier
-    /// attempt may have succeeded.
+    /// Whether the error proves only that the last attempt failed. A forwarding follower may have made an earlier
+    /// attempt that succeeded.
     /// </summary>
     public bool CoversOneAttempt { get; init; }
 

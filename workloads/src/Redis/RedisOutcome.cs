@@ -15,7 +15,6 @@ public sealed record RedisOutcome(OperationType Type, string? Error)
     /// <summary>Whether a failed write may have been executed after all if the node forwarded it.</summary>
     public bool FailsOnlyAtLeader { get; init; }
 
-    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     /// <summary>

@@ -22,7 +22,6 @@ public abstract record RespExchange
     {
         internal Failure Failure { get; init; } = Failure.NotSent;
 
-        /// <summary>Creates the result for a failed connection attempt.</summary>
         internal static NotSent Unconnected(string reason, bool isLate) =>
             new(reason) { Failure = isLate ? Failure.NotSentInTime : Failure.NotSent };
     }

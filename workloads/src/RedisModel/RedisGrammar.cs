@@ -142,7 +142,10 @@ internal static class RedisGrammar
         _ => [["GETDEL", key]],
     };
 
-    /// <summary>The name by which a known issue avoids a write only inside transactions.</summary>
+    /// <summary>
+    /// Returns the name, such as <c>SET in MULTI</c>, by which a known issue excludes a command only inside
+    /// transactions.
+    /// </summary>
     public static string InMulti(string command) => $"{command} in MULTI";
 
     private static string[] KeyAlone(ArgumentSource draw) => [draw.Key()];

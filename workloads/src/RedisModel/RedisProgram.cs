@@ -21,7 +21,7 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
 
     public bool HasDeleted => _commands.Exists(words => words is ["DEL", ..] or ["PEXPIRE", _, "0"]);
 
-    /// <summary>The two keys of the group.</summary>
+    /// <summary>The two Redis keys that the operation uses.</summary>
     public ImmutableArray<string> Keys { get; } = [$"{group}.a", $"{group}.b"];
 
     public static Invocation Of(string function, string group, params IEnumerable<string[]> commands) => new(
@@ -30,7 +30,10 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
         OperationValue.Of([.. commands.Select(words =>
             OperationValue.Of([.. words.Select(word => OperationValue.Of(word)), OperationValue.Nil]))]));
 
-    /// <summary>Whether elastickv runs the command in such an operation, with the semantics of Redis.</summary>
+    /// <summary>
+    /// Checks whether elastickv executes the command as Redis does in this kind of operation, such as MULTI or a
+    /// script.
+    /// </summary>
     public bool Allows(CommandRule rule) => function switch
     {
         RedisHistory.Multi => RedisGrammar.Transactional.Contains(rule.Name),
@@ -80,7 +83,7 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
         Inspect(Keys[0], RedisGrammar.List);
     }
 
-    /// <summary>Removes all elements of the first key.</summary>
+    /// <summary>Adds commands that empty the operation's first key and then read it.</summary>
     public void AddDrain(string type)
     {
         foreach (var words in RedisGrammar.Drain(Keys[0], type))

@@ -15,8 +15,8 @@ internal static class ExpectedReplies
         ["Item", "Items", "Attributes", "Count", "Responses", "Messages", "Contents", "IsTruncated"];
 
     /// <summary>
-    /// Returns the request lines up to the wrong reply, with its expected values. Returns null if no single wrong reply
-    /// can be identified.
+    /// Returns a reproduction's request lines, ending with the wrongly answered request and its correct reply. Returns
+    /// null if no single wrong reply can be identified.
     /// </summary>
     /// <param name="correct">Sends a row, in a namespace, to a node without the bug.</param>
     /// <param name="tested">The same for the node that has it.</param>
@@ -131,7 +131,7 @@ internal static class ExpectedReplies
         _ => JsonNode.DeepEquals(one, other),
     };
 
-    /// <summary>The fields of the right reply in which the wrong one differs.</summary>
+    /// <summary>Reduces the correct reply to the fields in which the wrong reply differs.</summary>
     private static JsonNode? Narrow(JsonNode? right, JsonNode? wrong) => (right, wrong) switch
     {
         (JsonObject good, JsonObject bad) when !ReplyPattern.HasError(good) => new JsonObject(good.Concat(bad)

@@ -66,7 +66,7 @@ internal sealed class RequestFile
         return file;
     }
 
-    /// <summary>The rows with the values that their variables have in a round.</summary>
+    /// <summary>Returns the file's requests with their variables filled in for the given repetition.</summary>
     public List<RequestRow> DrawRound(int round)
     {
         var draws = Rows.Select(row => row.Table).Distinct()
@@ -74,7 +74,7 @@ internal sealed class RequestFile
         return Rows.ConvertAll(row => row.Draw(draws[row.Table]));
     }
 
-    /// <summary>The first round as it would be sent, with a line for each command.</summary>
+    /// <summary>Formats the request file's first repetition as it would be sent, one line per command.</summary>
     public IEnumerable<string> ListSent()
     {
         var (rows, count) = (DrawRound(1), 0);

@@ -17,7 +17,7 @@ internal sealed partial class RequestReplay(Func<IClient> connect, TimeProvider 
     [GeneratedRegex("(?<=\"ReceiptHandle\":\")[^\"]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     public static partial Regex Receipt { get; }
 
-    /// <summary>Matches the start of a key group's name: a workload letter and a number.</summary>
+    /// <summary>Matches the prefix that related keys share: a workload's letter, then a number.</summary>
     [GeneratedRegex("(?<![A-Za-z0-9])[a-z][0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     public static partial Regex Stem { get; }
 

@@ -19,8 +19,8 @@ internal static class QueueNoise
         && (request["Attributes"] ?? request["MessageAttributes"]) is JsonObject { Count: > 1 };
 
     /// <summary>
-    /// Maps each message id in a non-FIFO batch to the first with identical content. Batches are ordered by random ids,
-    /// so a receive may return any of them.
+    /// Maps each message id in a non-FIFO SQS batch to the id of the first identical message. Identical messages are
+    /// interchangeable, because random ids decide their delivery order.
     /// </summary>
     public static IEnumerable<(string Id, string First)> ListInterchangeable(Reply reply) =>
         from entry in (((reply.Raw as JsonObject)?[ReplyJson.Body] as JsonObject)?["Successful"] as JsonArray ?? [])

@@ -95,8 +95,8 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     }
 
     /// <summary>
-    /// Sorts an array that the table marks as unordered. Items that differ only in ids are ordered by when those first
-    /// appeared.
+    /// Sorts a reply array that the request table marks as unordered. Ties are broken by the order in which the items'
+    /// ids first appeared.
     /// </summary>
     private List<JsonNode?> Sort(string name, JsonArray items, bool isError = false)
     {

@@ -11,8 +11,8 @@ internal sealed class RequestDraw(RequestTable table, SeededRandom random)
     public Request Fill(Request row) => row with { Arguments = Placeholders.Replace(row.Arguments, Draw) };
 
     /// <summary>
-    /// Fills a setup request's variables, giving the first <c>subject</c> variable its first choice and the others
-    /// random ones.
+    /// Fills a setup request's variables with random values. The first variable marked <c>subject</c> gets its first
+    /// listed value instead.
     /// </summary>
     public Request FillForState(Request row)
     {

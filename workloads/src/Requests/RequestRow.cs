@@ -43,7 +43,7 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
             ? ReplyPattern.Narrow(ParsePattern(only, space), reply)
             : reply;
 
-    /// <summary>The row with values for its variables.</summary>
+    /// <summary>Returns a copy of the row with its variables filled in.</summary>
     public RequestRow Draw(RequestDraw draw)
     {
         var sides = Sides.ConvertAll(side => side.ConvertAll(draw.Fill));

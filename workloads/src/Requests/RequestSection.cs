@@ -21,8 +21,8 @@ internal sealed class RequestSection(string name)
     public List<Request> Any { get; } = [];
 
     /// <summary>
-    /// The fixed request lists, each sent between <c>First</c> and <c>Last</c>, both alone and after each of the
-    /// <c>States</c>.
+    /// The section's fixed request lists. Each is sent between <c>First</c> and <c>Last</c>: once as it is, and once
+    /// after each setup in <c>States</c>.
     /// </summary>
     public List<List<Request>> Cases { get; } = [];
 

@@ -46,7 +46,9 @@ internal sealed class RequestTable
 
     public Dictionary<string, string[]> Choices { get; }
 
-    /// <summary>Pairs such as <c>(sort, SMEMBERS)</c>: a keyword with a command, field or variable.</summary>
+    /// <summary>
+    /// The table's directives, such as <c>(sort, SMEMBERS)</c>. Each applies a keyword to a command, field or variable.
+    /// </summary>
     public HashSet<(string Keyword, string Name)> Rules { get; } = [];
 
     public bool Has(string keyword, string name) => Rules.Contains((keyword, name));

@@ -27,7 +27,8 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
             : throw new FormatException($"{keyword} takes a number: give 1 to {max}");
 
     /// <summary>
-    /// Validates a Redis line and converts its single quotes to double quotes, for which variable values are escaped.
+    /// Validates a Redis command line and converts its single quotes to double quotes. Substituted variables are
+    /// escaped for double quotes.
     /// </summary>
     public string Requote(string text)
     {

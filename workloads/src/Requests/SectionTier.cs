@@ -4,7 +4,8 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 internal enum SectionTier
 {
     /// <summary>
-    /// Sections that are sent first, one sequence at a time. They provide most examples of approved changes.
+    /// Sections that are sent first, one request sequence at a time. They supply most examples of approved changes in
+    /// behavior.
     /// </summary>
     Core,
 

@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Workloads.S3;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ObjectAnswer(OperationType Type, string? Error, string? Text)
 {
-    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };

@@ -28,8 +28,8 @@ internal sealed class ChunkedObject(WorkloadTools tools)
     private const int AttemptInterval = 200;
 
     /// <summary>
-    /// The maximum number of writes with an unknown outcome, each of which may use storage. It doubles during the
-    /// cool-down.
+    /// The number of indeterminate writes after which the object is not retried, since each may use storage. The limit
+    /// doubles in the run's cool-down.
     /// </summary>
     private const int MaxUnknown = 4;
 

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.S3Model;
 
-/// <summary>The S3 requests that can conflict.</summary>
 internal static class S3Collisions
 {
     public static CollisionTable Table { get; } = new(RequestTable.S3, ServiceCollisions.Create, Check)

@@ -13,8 +13,8 @@ using Elastickv.Jepsen.Workloads.Services;
 namespace Elastickv.Jepsen.Workloads.S3Model;
 
 /// <summary>
-/// Generated S3 requests, checked against the model <c>s3</c>. A group is three objects with a common prefix. Only
-/// private objects are copied, because S3 does not promise that a copy is atomic.
+/// A workload of generated S3 requests, checked against the model <c>s3</c> in groups of three objects with a common
+/// prefix. Objects that clients share are never copied, because S3 does not promise atomic copies.
 /// </summary>
 internal sealed class S3ModelWorkload(WorkloadTools tools)
     : ServiceWorkload(Kind.Name, ServiceHistory.S3Model, new Generations(tools.Keys, tools.Random.Fork()))
@@ -166,8 +166,8 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     }
 
     /// <summary>
-    /// Generates writes to private objects, each followed by a read. The first copy has an existing source, so that no
-    /// run tests only rejected copies.
+    /// Generates writes to objects that only this client uses, each followed by a read. The first CopyObject has an
+    /// existing source, so that not all copies are rejected.
     /// </summary>
     private Invocation Sequence(OperationSlot slot)
     {

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Services;
 
 /// <summary>
-/// Reads all pages of a listing and joins them. Whatever order a service pages in, the result must be that of one
-/// request. Only for data that no other client changes.
+/// Fetches and joins all pages of a listing, so that the result can be checked like an unpaged reply. No other client
+/// may change the data meanwhile.
 /// </summary>
 /// <param name="Limit">The request's member for the size of a page.</param>
 /// <param name="Start">The request's member for where a page begins.</param>
@@ -18,8 +18,8 @@ internal sealed record Paging(string Limit, string Start, string Next, string It
     public const string PageSize = "PageSize";
 
     /// <summary>
-    /// The page limit, far above the length of any private listing. A listing that loops stops here and shows duplicate
-    /// items.
+    /// The maximum pages fetched, far more than one client's own data needs. A listing that loops stops here and shows
+    /// duplicate items.
     /// </summary>
     private const int MaxPages = 12;
 

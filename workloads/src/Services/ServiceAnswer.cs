@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
-/// <summary>The outcome of a request. A refusal that the model can check, such as a failed condition, is ok.</summary>
+/// <summary>
+/// The outcome of an AWS request. An error that the model can check, such as a failed condition, counts as <c>ok</c>.
+/// </summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Reply">The reply, or null unless the outcome is ok.</param>
 /// <param name="Error">The error message, or null on success.</param>
@@ -16,7 +18,6 @@ internal sealed record ServiceAnswer(OperationType Type, JsonObject? Reply, stri
     public static ServiceAnswer Failed(OperationType type, Exception error) =>
         new(type, Reply: null, AwsCall.Describe(error)) { Failure = AwsCall.Classify(error) };
 
-    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };

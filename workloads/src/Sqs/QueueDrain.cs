@@ -17,8 +17,8 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     private const int MaxPolls = 50;
 
     /// <summary>
-    /// The number of consecutive empty receives after which a partitioned queue counts as drained. It lets each
-    /// partition be scanned first twice, since a busy node may skip later partitions.
+    /// The consecutive empty receives after which a partitioned queue counts as drained. A busy node may scan only its
+    /// first partitions, so each partition gets two turns at being first.
     /// </summary>
     private const int EmptyReceives = 8;
 

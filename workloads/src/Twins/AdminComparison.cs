@@ -88,7 +88,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         && SuspectList.CoverAllFields([new(trial, at)], suspect);
 
     /// <summary>
-    /// Checks whether reported differences of the same kind already cover every field that this one changes.
+    /// Checks whether a difference is a duplicate: reported differences of the same kind already cover its changed
+    /// fields.
     /// </summary>
     private bool IsFound(Suspect suspect) =>
         _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind).ToList() is [_, ..] same
@@ -147,7 +148,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     }
 
     /// <summary>
-    /// Replays the differences, first with only the state-changing requests before them, and then with all requests.
+    /// Confirms suspected differences by replay. The first attempt repeats only the earlier requests that changed
+    /// state; the second repeats them all.
     /// </summary>
     private async Task ConfirmAsync(List<Suspect> suspects, CancellationToken stop)
     {

@@ -80,7 +80,10 @@ internal sealed class DifferenceJudge
     public bool HasFailedNode(TwinPair pair) =>
         pair.Hang is not null || pair.CandidateExits.Any(one => FindOpenBug(one.Exit) is null);
 
-    /// <summary>Reports the candidate's own hangs and unlisted exits as failures, even if not reproducible.</summary>
+    /// <summary>
+    /// Adds the candidate build's hangs and exits to the report as failures, even if not reproducible. Exits caused by
+    /// an open known bug become notes.
+    /// </summary>
     public TwinReport AddExits(TwinReport report, TwinPair pair)
     {
         foreach (var (exit, sequence) in pair.CandidateExits)
@@ -134,8 +137,8 @@ internal sealed class DifferenceJudge
     }
 
     /// <summary>
-    /// Describes a varying reply for an approval line. It lists the changed fields, so that the approval covers no
-    /// others.
+    /// Describes a nondeterministic reply for the user to approve. Names the varying fields if there are several, so
+    /// that the approval covers no others.
     /// </summary>
     private static string DescribeVarying(Suspect suspect, Reply again)
     {
@@ -161,16 +164,16 @@ internal sealed class DifferenceJudge
     private static string FormatSignature(NodeError exit) => Signatures.Join(Cause.NodeDown, exit.Signature);
 
     /// <summary>
-    /// Checks whether an exit matches an issue. Patterns that require on-disk evidence are skipped, because alone they
-    /// match too much.
+    /// Checks whether a node's exit matches a known issue. Skips error patterns that need disk evidence, because they
+    /// are too broad without it.
     /// </summary>
     private static bool MatchesExit(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
         || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Lists(FormatSignature(exit))
             || (down is { Proof: StopProof.None, Error: { } error } && KnownIssue.Pattern(error).IsMatch(exit.Text)));
 
     /// <summary>
-    /// Checks whether an exit other than a crash matches an issue's pattern, without on-disk evidence. This keeps
-    /// intermittent known bugs from failing a comparison.
+    /// Checks whether a node's exit message matches a known issue, ignoring any required disk evidence. Crashes never
+    /// match. This keeps intermittent known bugs from failing a build comparison.
     /// </summary>
     private static bool Resembles(KnownIssue issue, NodeError exit) => !exit.IsCrash
         && issue.Explanations.OfType<NodeDownExplanation>()

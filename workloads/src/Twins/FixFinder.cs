@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Identifies the known issue that a corrected reply fixes, when the model cannot. It looks for an issue whose request
-/// file has a similar request that is wrong on the baseline and right on the candidate.
+/// Identifies which known bug a changed reply fixes, when the model cannot tell. Looks for a bug whose reproduction has
+/// a similar request that fails on the baseline and passes on the candidate.
 /// </summary>
 /// <param name="isReversed">Whether to swap the builds, to identify a reintroduced bug.</param>
 internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isReversed)
@@ -25,7 +25,8 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
     }
 
     /// <summary>
-    /// Checks whether a bug's reproduction names the baseline's exact error, for rejections that no model covers.
+    /// Checks whether a bug's reproduction lists the baseline's error as wrong, while the candidate's reply is
+    /// acceptable. Used for errors that no model covers.
     /// </summary>
     private static bool NamesRefusal(RequestRow row, Suspect suspect) =>
         suspect.Expected.IsError && Names(row, suspect.Actual.Sent.Operation) && row.Wrong is not null
@@ -63,8 +64,8 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
     }
 
     /// <summary>
-    /// Scores a request's similarity to a difference: 2 for a matching operation, plus 1 for a matching preceding
-    /// write.
+    /// Scores how well a bug's reproduction request matches a changed reply: 2 for the same operation, plus 1 for the
+    /// same preceding write.
     /// </summary>
     private static int Score(List<RequestRow> rows, int at, Suspect suspect)
     {

@@ -8,7 +8,7 @@ internal sealed partial class LogKinds
 {
     private const int MaxKinds = 10_000, MaxLength = 160;
 
-    /// <summary>How many clusters logged each kind.</summary>
+    /// <summary>For each kind of log line, the number of clusters that logged it.</summary>
     private readonly Dictionary<string, int> _clusters = new(StringComparer.Ordinal);
 
     private List<string> _latest = [];

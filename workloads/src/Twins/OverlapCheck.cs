@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
 {
     /// <summary>
-    /// The sign test's thresholds for confirming and dismissing a difference. They count replayed batches instead of
-    /// replies, because one node stall affects many replies.
+    /// The thresholds for confirming or dismissing a difference between builds on replay. They count batches rather
+    /// than replies, because one stall affects many replies.
     /// </summary>
     private const int Hits = 16, MaxMisses = 2;
 
@@ -53,7 +53,8 @@ internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
     }
 
     /// <summary>
-    /// Returns the first difference between batched and isolated replies, unless load can explain it.
+    /// Finds the first reply that changes when a sequence runs alongside others. Returns null if there is none or load
+    /// can explain it.
     /// </summary>
     public static Suspect? FindDeparture(Trial alone, List<Reply> together)
     {

@@ -13,15 +13,16 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     private const int Rounds = 2, MaxReplays = 300, MaxDifferences = 5;
 
     /// <summary>
-    /// How often only the candidate must produce an outcome for it to count as new. One that is merely twice as likely
-    /// as on the baseline is misreported once in 190,000 times.
+    /// How often the candidate must produce an outcome, before the baseline does once, for the outcome to count as new.
+    /// An outcome that merely doubled in frequency passes once in 190,000 times.
     /// </summary>
     private const int Hits = 30;
 
     public List<TwinDifference> Differences { get; } = [];
 
     /// <summary>
-    /// Builds races for each distinct form of request, both after its original setup and on empty data.
+    /// Builds tests that send two copies of a request at once. Each form of request is tested after its usual setup and
+    /// on empty data.
     /// </summary>
     public static List<RequestSequence> List(IEnumerable<RequestSequence> originals)
     {
@@ -88,8 +89,8 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     }
 
     /// <summary>
-    /// Replays a race as a sign test. Returns the baseline's outcomes if only the candidate repeatedly produces
-    /// <c>outcome</c>; otherwise null.
+    /// Repeats two concurrent requests to confirm that only the candidate produces <c>outcome</c>. Returns the
+    /// baseline's outcomes if confirmed; otherwise null.
     /// </summary>
     private async Task<SortedSet<string>?> ReplayAsync(RequestSequence race, string outcome, CancellationToken stop)
     {

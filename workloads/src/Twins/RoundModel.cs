@@ -50,8 +50,8 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
     }
 
     /// <summary>
-    /// Returns the model's first violation, or null. A violation is ignored if the file specifies exactly one reply for
-    /// that request.
+    /// Returns the model's first violation, or null. Ignores the violation if the request file expects one exact reply,
+    /// or gives no expected reply for a non-Redis request.
     /// </summary>
     public string? FindViolation()
     {

@@ -32,7 +32,10 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     public RequestSequence Reduce(RequestSequence sequence) =>
         sequence.Without(request => IsLeftOut(sequence.Table, request));
 
-    /// <summary>Sends each route's sequences together, then resends differing ones to the same clusters.</summary>
+    /// <summary>
+    /// Compares the builds on a batch of request sequences, sent together per cluster topology. Sequences whose replies
+    /// differ are resent to the same clusters.
+    /// </summary>
     /// <param name="hasTime">Checked after each lost reply, because recovery needs new clusters.</param>
     /// <returns>How many sequences were left out for lack of time.</returns>
     public async Task<int> CompareTogetherAsync(List<RequestSequence> batch, Func<bool> hasTime, CancellationToken stop)
@@ -122,7 +125,10 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         ? $"{id} ends {(trial.EndsBoth(trial.Comparable) ? "both nodes" : $"the {Baseline} node")}"
         : $"the {Baseline} node gave {trial.Baseline[^1].Text}";
 
-    /// <summary>Keeps a request that the baseline did not answer from being sent again.</summary>
+    /// <summary>
+    /// Records a trial's unanswered requests. A request that the baseline build did not answer on <c>Route.Direct</c>
+    /// is not sent again.
+    /// </summary>
     private void RecordLoss(Trial trial)
     {
         var (route, lost) = (trial.Sequence.Route, trial.Baseline.FindIndex(reply => reply.IsLost));

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// A cache of one baseline build's replies, which maps a sequence's digest to the digest of its masked replies. It only
-/// avoids resending and never proves a difference, so a damaged file only costs time.
+/// Caches a digest of the baseline build's normalized replies to each request sequence, to avoid resending it. No
+/// difference is reported from the cache alone, so a damaged file only costs time.
 /// </summary>
 internal sealed class StoredAnswers : IStoredOutcomes
 {
@@ -36,7 +36,6 @@ internal sealed class StoredAnswers : IStoredOutcomes
         return stored;
     }
 
-    /// <summary>Computes a sequence's cache key.</summary>
     public static long Identify(RequestSequence sequence) => Hash(sequence.Requests
         .Select(row => $"{row.Name} {row.Batch} {row.Connection} {row.Port} {row.Varies} {row.MayFail} {row.Arguments}")
         .Prepend($"{sequence.Table.Protocol}{sequence.Route.Description} {sequence.Route.Ranges}"));

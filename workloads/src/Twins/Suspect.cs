@@ -10,7 +10,9 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public Opinion Opinion { get; init; } = new();
 
-    /// <summary>The cause of the earlier difference under which the report groups this one, if any.</summary>
+    /// <summary>
+    /// The description of an earlier difference with which the report groups this one; null for none.
+    /// </summary>
     public string? Like { get; init; }
 
     /// <summary>
@@ -35,7 +37,9 @@ internal sealed record Suspect(Trial Trial, int At)
         ? $"{Symptom}: {Subtract(Expected, Actual)} > {Subtract(Actual, Expected)}"
         : Symptom;
 
-    /// <summary>A key that groups requests with the same new or changed error; null without an error.</summary>
+    /// <summary>
+    /// A text for grouping requests whose error changed in the same way; null if the candidate returned no error.
+    /// </summary>
     public string? ErrorChange => !Actual.IsError ? null : $"{Sequence.Table.Protocol}: " + (Expected.IsError
         ? $"{Expected.Code} {Subtract(Expected, Actual)} > {Actual.Code} {Subtract(Actual, Expected)}"
         : Actual.Text);
@@ -49,7 +53,10 @@ internal sealed record Suspect(Trial Trial, int At)
         ? $"{Sequence.Table.Protocol}: {Symptom}{Sequence.Route.Description}"
         : ApprovedCause;
 
-    /// <summary>The cause text that is hashed into approvals. Changing it invalidates stored approvals.</summary>
+    /// <summary>
+    /// The description whose hash identifies this difference when a user approves it. Changing the text invalidates
+    /// stored approvals.
+    /// </summary>
     public string ApprovedCause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
     {
         _ when Sequence.Table.Protocol == RequestTable.Admin => Symptom,
@@ -70,7 +77,8 @@ internal sealed record Suspect(Trial Trial, int At)
     }
 
     /// <summary>
-    /// Checks whether another difference contains this one's operations in order, and changes no additional field.
+    /// Checks whether <c>other</c> repeats this difference between builds: its requests include the same operations in
+    /// order, and no additional reply field differs.
     /// </summary>
     public bool RecursIn(Suspect other)
     {
@@ -87,7 +95,9 @@ internal sealed record Suspect(Trial Trial, int At)
         return found > At && Changes.IsSupersetOf(other.Changes);
     }
 
-    /// <summary>Whether another difference needs requests of the same form as those that cause this one.</summary>
+    /// <summary>
+    /// Checks whether <c>other</c>'s sequence contains requests like those that trigger this difference between builds.
+    /// </summary>
     public bool SharesTrigger(Suspect other)
     {
         var rows = Sequence.Requests[..(At + 1)].Where(row => !row.IsSleep);
@@ -97,7 +107,8 @@ internal sealed record Suspect(Trial Trial, int At)
     }
 
     /// <summary>
-    /// Returns a request's form for matching. Redis arguments are reduced to the pattern of which ones are equal.
+    /// Formats a request so that similar ones compare equal. Each Redis argument is replaced by the position of its
+    /// first occurrence.
     /// </summary>
     private string ReadForm(Request row)
     {

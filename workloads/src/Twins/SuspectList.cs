@@ -5,23 +5,23 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Collects, shrinks and classifies the differences of a comparison. A difference is merged into a similar one only if
-/// it changes no additional field and is not wrong for another reason.
+/// Collects, shrinks and classifies differences between two builds' replies. Similar differences are merged unless they
+/// affect more fields or are wrong for another reason.
 /// </summary>
 internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedger ledger, Action<string> progress)
 {
     /// <summary>
-    /// How often a difference must reproduce, first on the current clusters and then on new ones. A random reply is
-    /// wrongly confirmed once in a million times.
+    /// The replays needed to confirm a reply difference: first on the current clusters, then on new ones. A coin flip
+    /// passes all about once in a million times.
     /// </summary>
     private const int FirstReplays = 4, FinalReplays = 16;
 
-    /// <summary>The reproductions required for a crash or hang. They are few because each takes seconds.</summary>
+    /// <summary>The replays needed to confirm a crash or hang. They are few because each takes seconds.</summary>
     private const int FirstLossReplays = 1, FinalLossReplays = 2;
 
     private const int MaxCausesPerSymptom = 3;
 
-    /// <summary>After so many failures, similar differences are left for the next comparison.</summary>
+    /// <summary>The number of reported failures after which similar reply differences are no longer shrunk.</summary>
     private const int MaxFailures = 30;
 
     private readonly FixFinder _fixes = new(pair, judge, isReversed: false);
@@ -109,7 +109,9 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         return report;
     }
 
-    /// <summary>Whether some examples show every field that a difference changes.</summary>
+    /// <summary>
+    /// Checks whether every reply field that differs in <c>suspect</c> also differs in one of the examples.
+    /// </summary>
     public static bool CoverAllFields(IEnumerable<Suspect> examples, Suspect suspect) =>
         !suspect.Changes.Select(change => change.Field)
             .Except(examples.SelectMany(one => one.Changes, (_, change) => change.Field), StringComparer.Ordinal).Any();
@@ -154,8 +156,8 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         && confirmed.Exists(shown => shown.Opinion.Returns == id && shown.SharesTrigger(suspect)));
 
     /// <summary>
-    /// Checks whether a difference repeats an already reported error change, and so needs no shrinking. If that change
-    /// was tolerated, newly failing requests and errors that the model rejects are not repeats.
+    /// Checks whether a changed error reply was already reported, and so needs no shrinking. A tolerated earlier report
+    /// does not cover newly failing requests, or errors that the model rejects.
     /// </summary>
     private bool IsGrouped(Suspect suspect) => suspect.ErrorChange is { } change && _reported.Exists(one =>
         one.ErrorChange == change && one.Opinion.Fixes is null

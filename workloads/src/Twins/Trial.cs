@@ -8,7 +8,7 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
 {
     public const string Reworded = "an error is reworded";
 
-    /// <summary>How many requests the baseline answered and the candidate was sent.</summary>
+    /// <summary>The number of requests that were both answered by the baseline and sent to the candidate.</summary>
     public int Comparable { get; } = Math.Min(Baseline.Count(reply => !reply.IsLost), Candidate.Count);
 
     /// <summary>The indexes of the requests that got different replies or made both nodes exit.</summary>

@@ -43,7 +43,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>The operations to skip, mapped to the known issues that require it.</summary>
     public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
 
-    /// <summary>Whether to also send sequences derived from the tables' requests.</summary>
+    /// <summary>Whether to also send generated variants of the requests in the tables.</summary>
     public bool Derives { get; init; }
 
     /// <summary>Whether to also send the nightly sections and test additional shard boundaries.</summary>
@@ -58,7 +58,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Whether the comparison stops early once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>The optional settings under each of which the sections are sent again.</summary>
+    /// <summary>Optional node settings. The requests are sent again under each one.</summary>
     public IReadOnlyList<SettingRow> Settings { get; init; } = [];
 
     /// <summary>The protocols affected by the change under test, which get most of the time.</summary>
@@ -70,7 +70,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     public Action<string> Progress { get; init; } = _ => { };
 
-    /// <summary>Sends every row once, and then goes on until the time is up.</summary>
+    /// <summary>Sends every request in the tables to both builds, then repeats requests until the time is up.</summary>
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
         var suspects = new SuspectList(pair, Judge, _ledger, Progress);

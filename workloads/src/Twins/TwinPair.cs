@@ -29,7 +29,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
     public string LastNamespace => Placeholders.FormatNamespace(_spaces);
 
-    /// <summary>The exits that the baseline never had, each with its sequence if that was sent alone.</summary>
+    /// <summary>
+    /// The node exits seen only on the candidate build. Each has its request sequence if no other was sent
+    /// concurrently.
+    /// </summary>
     public IEnumerable<(NodeError Exit, RequestSequence? Sequence)> CandidateExits =>
         _candidateExits.ExceptBy(_baselineExits, one => one.Exit.Signature, StringComparer.Ordinal);
 
@@ -156,8 +159,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// Sends the baseline the sequences skipped through caching, since replies may depend on all stored data. Returns
-    /// whether there were any.
+    /// Sends the baseline the request sequences whose replies came from the cache, since later replies may depend on
+    /// their data. Returns whether there were any.
     /// </summary>
     public async Task<bool> CatchUpAsync(Route route, CancellationToken stop)
     {

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Workloads.Requests.Derived;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Selects and orders the sequences of a comparison. Each protocol's order depends only on the seed and the baseline,
-/// so examples and approvals do not depend on which other protocols are compared.
+/// Selects and orders the request sequences for comparing two builds. Each protocol's order depends only on the seed
+/// and the baseline, so adding a protocol changes no reported example or approval.
 /// </summary>
 internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, ulong seed)
 {
@@ -50,7 +50,8 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
     ];
 
     /// <summary>
-    /// Generates new sequences for the sections in a range of tiers. Those that flush or store large values come last.
+    /// Generates request sequences from the test tables' sections within a priority range. Sequences that flush or
+    /// store large values come last.
     /// </summary>
     /// <param name="route">
     /// The topology, or null for each section's own. If given, sections that specify their own are skipped.
@@ -70,7 +71,9 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
             && !row.Arguments.Contains("BLOCK", StringComparison.Ordinal);
     }
 
-    /// <summary>Returns the additional cluster topologies and settings on which the sections are repeated.</summary>
+    /// <summary>
+    /// Returns the additional cluster topologies and settings on which the request sequences are repeated.
+    /// </summary>
     public List<Route> ListRoutes(int borders, IEnumerable<SettingRow> settings)
     {
         var random = new SeededRandom(seed);

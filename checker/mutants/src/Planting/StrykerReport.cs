@@ -33,8 +33,8 @@ internal static class StrykerReport
     }
 
     /// <summary>
-    /// Checks whether a mutant was compiled into the assembly. Stryker's filter is set to the first character of each
-    /// file so that it runs no tests; it still compiles the other mutants and reports them as filtered.
+    /// Checks whether a mutant was compiled into the assembly. Mutants reported as filtered out count too: the filter
+    /// only keeps Stryker from running tests.
     /// </summary>
     private static bool IsPlanted(JsonNode mutant) => (string?)mutant["status"] is not ("CompileError" or "Ignored") || (string?)mutant["statusReason"] == "Removed by mutate filter";
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Mutants.Planting;
 
 namespace Elastickv.Jepsen.Mutants.Reports;
 
-/// <summary>A part of the checker that has a score of its own.</summary>
+/// <summary>A source folder or file of the checker that gets its own mutation score.</summary>
 /// <param name="Area">A folder or a file below <c>checker/src</c>; empty for all of it.</param>
 /// <param name="Population">How many mutants it has.</param>
 /// <param name="Drawn">The sampled mutants.</param>

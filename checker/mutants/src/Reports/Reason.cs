@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Mutants.Reports;
 internal sealed partial record Reason(string Kind, string Text)
 {
     /// <summary>
-    /// The categories of survivors: same behavior (<c>equivalent</c>), only time or memory differs (<c>cost</c>), or a
-    /// test is missing (<c>untested</c>).
+    /// The reasons why a mutant may survive: same behavior (<c>equivalent</c>), only time or memory differs
+    /// (<c>cost</c>), or a test is missing (<c>untested</c>).
     /// </summary>
     public static readonly string[] Kinds = ["equivalent", "cost", "untested"];
 

@@ -10,8 +10,8 @@ namespace Elastickv.Jepsen.Mutants.Trials;
 internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
 {
     /// <summary>
-    /// The steps that a test may take while coverage is measured, per second of a mutant's time budget. This many steps
-    /// take about half a second, which is more than a test gets against a mutant.
+    /// A test's step limit during coverage measurement, per second of the time budget for one mutant. These steps take
+    /// about half a second, longer than a test may run against a mutant.
     /// </summary>
     private const long MostSteps = 100_000_000;
 

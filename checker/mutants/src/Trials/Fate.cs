@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Mutants.Trials;
 [JsonConverter(typeof(JsonStringEnumConverter<Fate>))]
 internal enum Fate
 {
-    /// <summary>No test covers the mutant.</summary>
     NoCoverage,
 
     /// <summary>Every test that was run passes with the mutant.</summary>

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>The result of testing one mutant.</summary>
 /// <param name="Id">The mutant's stable ID.</param>
 /// <param name="By">The full name of the test that killed the mutant.</param>
 internal sealed record Outcome(string Id, Fate Fate, string? By = null)

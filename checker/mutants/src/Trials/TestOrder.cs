@@ -41,8 +41,8 @@ internal sealed class TestOrder(Coverage coverage, IEnumerable<Mutant> mutants)
     }
 
     /// <summary>
-    /// Returns a test's run time, discounted for its earlier kills in the mutant's file and for the names that its
-    /// fixture shares with the file's path.
+    /// Returns the cost by which tests are ordered: a test's run time. The cost is lowered if the test killed other
+    /// mutants in the same file, or if its fixture's name resembles the file's path.
     /// </summary>
     private double Price(CoveringTest test, Mutant mutant)
     {

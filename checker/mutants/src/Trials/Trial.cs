@@ -44,9 +44,9 @@ internal sealed class Trial(TestOrder order, double patience)
     }
 
     /// <summary>
-    /// Confirms that the mutant caused a test failure: without the mutant the test must get well past the failing step,
-    /// and with it fail again. If the test fails without the mutant too, both runs are repeated in fresh processes. A
-    /// crashed process reports zero steps.
+    /// Confirms that the mutant caused a test failure. Without the mutant, the test must get well past the failing
+    /// step. With the mutant, it must fail again, unless it was cut off. If it fails even without the mutant, both runs
+    /// are repeated in fresh processes. A crashed process reports zero steps.
     /// </summary>
     private static bool IsCausedByMutant(IWorker worker, Request request, Reply reply)
     {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Causes.GoRuntime;
 
-/// <summary>One frame of a Go stack.</summary>
 /// <param name="Function">With its import path, and without arguments.</param>
 /// <param name="Source">The file's name and the line.</param>
 internal sealed record GoFrame(string Function, string Source)

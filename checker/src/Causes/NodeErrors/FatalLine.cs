@@ -44,7 +44,7 @@ internal static partial class FatalLine
                 ?? recent.FindLast(line => Background().Match(line).Groups["error"].Success);
     }
 
-    /// <summary>A line of slog or of the Raft library, or a progress report of Pebble.</summary>
+    /// <summary>Matches a routine log line from slog, the Raft library or Pebble.</summary>
     [GeneratedRegex(@"^\S+ \S+ +((DEBUG|INFO|WARN|(?<error>ERROR)):? |\[JOB |Found \d+ WALs|- \d+: )", Options, Timeout)]
     private static partial Regex Background();
 

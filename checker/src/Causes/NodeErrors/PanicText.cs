@@ -22,8 +22,8 @@ internal static partial class PanicText
         RuntimeError().Match(text) is { Success: true } error ? Cut(text, error) : null;
 
     /// <summary>
-    /// Returns the panic in a log attribute, or null. An attribute may quote a client, so without a stack it must be an
-    /// error that starts with the panic or mentions a recovery.
+    /// Returns the panic in a log attribute, or null. Attributes may quote client input. Without a stack trace, only an
+    /// error attribute counts, and it must start with the panic or mention a recovery.
     /// </summary>
     public static string? FindInValue(string name, string value, bool hasStack) => Find(value) is { } panic
         && (hasStack || (name.Contains("err", StringComparison.OrdinalIgnoreCase)

@@ -33,7 +33,6 @@ internal sealed class Svg
 
     public void Circle(double x, double y, double radius, string style) => Add($"<circle cx=\"{x:0.#}\" cy=\"{y:0.#}\" r=\"{radius:0.#}\" class=\"{style}\"/>");
 
-    /// <summary>Draws a box with a tooltip.</summary>
     public void Box(double x, double y, double width, double height, string style, string hint) => Add(
         $"<rect x=\"{x:0.#}\" y=\"{y:0.#}\" width=\"{width:0.#}\" height=\"{height:0.#}\" rx=\"4\" class=\"{style}\"><title>{Escape(hint)}</title></rect>");
 

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Collects the violations, inconclusive findings and counts of one invariant check.</summary>
 internal sealed class Observations
 {
     /// <summary>The maximum number of violations reported. Further ones are only counted.</summary>

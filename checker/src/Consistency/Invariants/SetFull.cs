@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Follows every element that was added to a set through all reads of the whole set (Jepsen's set-full). An element is known once its add was
-/// acknowledged or a read saw it. It is <em>lost</em> if the last reads do not see it any more, <em>stale</em> if a read that began later
-/// missed it although a still later one saw it, and <em>never read</em> if no read that could have seen it began.
+/// Checks each added element against all reads of the whole set (Jepsen's set-full). An element is known once it is
+/// acknowledged or read. It is lost if the last reads miss it. It is stale if a read misses it after it is known, but
+/// it reappears. It is "never read" if no read could have seen it.
 /// </summary>
 /// <param name="allowStale">
 /// Whether stale elements are counted, but no violation. Null allows them only in a history of broadcasts, which

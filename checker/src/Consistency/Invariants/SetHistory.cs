@@ -136,7 +136,7 @@ internal sealed class SetHistory
             observations.Violation(HistoryKinds.Stale, $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, which began at {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
     }
 
-    /// <summary>Returns the calls that confirm the element, followed by the read that missed it.</summary>
+    /// <summary>Returns the calls that prove that an element was added, then the read that missed it.</summary>
     private Call[] Proof(ElementHistory story, CallTable table, int missing) => table[story.Add].Precedes(_reads[missing])
         ? [table[story.Add], _reads[missing]]
         : [table[story.FirstAdd], _reads[story.KnownBy], _reads[missing]];

@@ -35,7 +35,10 @@ internal sealed class UnknownCalls
         return rest;
     }
 
-    /// <summary>Derives the result for the whole history from the result for the unaffected keys.</summary>
+    /// <summary>
+    /// Extends the result for the checkable keys to the whole history. Because of the unsupported operations, the
+    /// verdict is unknown unless it is invalid.
+    /// </summary>
     public CheckResult Complete(CheckResult unaffected, long operations)
     {
         if (unaffected.Verdict == Verdict.Invalid)

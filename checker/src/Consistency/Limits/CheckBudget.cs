@@ -5,7 +5,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 /// <summary>Enforces the time and memory limits of one check.</summary>
 internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, CancellationToken cancellationToken)
 {
-    /// <summary>The number of loop steps between two time checks.</summary>
     private const int StepsBetweenTimeChecks = 1 << 16;
 
     private readonly long _started = clock.GetTimestamp();

@@ -15,7 +15,6 @@ internal sealed class SearchBudget(SearchLimits limits, TimeProvider clock, Canc
 
     private TimeSpan Left => limits.Time - clock.GetElapsedTime(_started);
 
-    /// <summary>Returns a child budget whose time is capped at <c>most</c>.</summary>
     public SearchBudget ShortenTo(TimeSpan most) => Part(most, limits.MemoryBytes, cancellationToken);
 
     /// <summary>

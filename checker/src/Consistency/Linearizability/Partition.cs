@@ -46,7 +46,6 @@ internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<Par
 
     public string Describe(int call) => CallText.Of(Full(call));
 
-    /// <summary>Creates a finding for this key that lists the given calls as evidence.</summary>
     /// <param name="message">Without the key's name.</param>
     /// <param name="calls">
     /// Negative numbers stand for the initial value. The last call, or else the first, supplies the node.

@@ -14,7 +14,8 @@ internal sealed class PartitionScheduler(LinearizableModel model, SearchBudget b
     private const int Growth = 4;
 
     /// <summary>
-    /// The maximum number of shares into which the memory is divided. Further searches compete for what is left.
+    /// The largest number by which the memory limit is divided among searches. Any additional searches compete for the
+    /// remaining memory.
     /// </summary>
     private const int MaxMemoryShares = 8;
     private static readonly TimeSpan FirstTimeSlice = TimeSpan.FromMilliseconds(50);

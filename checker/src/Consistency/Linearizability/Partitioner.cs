@@ -33,7 +33,10 @@ internal static class Partitioner
         return counts;
     }
 
-    /// <summary>Copies each call into its group's range, advancing each position to the end of that range.</summary>
+    /// <summary>
+    /// Copies the relevant calls into <c>calls</c>, ordered by key group. Each element of <c>positions</c> advances
+    /// from its group's start to its end.
+    /// </summary>
     private static void Distribute(CallTable table, KeyGroups groups, Func<Call, bool> isReadOnly, PartitionCall[] calls, int[] positions)
     {
         var id = 0;

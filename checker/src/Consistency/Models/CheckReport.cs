@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>The result of a history check, with an optional explanation.</summary>
 /// <param name="Explanation">The shortest explanation found, if the history is invalid.</param>
 public sealed record CheckReport(CheckResult Result, Explanation? Explanation = null)
 {

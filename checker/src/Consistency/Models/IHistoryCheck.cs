@@ -8,7 +8,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// </summary>
 public interface IHistoryCheck
 {
-    /// <summary>Adds the next event of the history.</summary>
     /// <exception cref="MalformedHistoryException">The events so far do not form a valid history.</exception>
     void Add(Operation operation);
 
@@ -17,7 +16,6 @@ public interface IHistoryCheck
     /// </summary>
     CheckReport? Found => null;
 
-    /// <summary>Checks the events that were added and returns the verdict.</summary>
     /// <param name="limits">
     /// The limits at which the verdict becomes <c>unknown</c>, excluding the history's own memory.
     /// </param>

@@ -16,8 +16,7 @@ internal sealed class InvariantModel(string name, string summary, Func<CheckRequ
     public HistoryNeeds Needs { get; init; } = HistoryNeeds.OnlyTime;
 
     /// <summary>
-    /// The kinds of violation that hold whatever the rest of the history contains, so that their proofs can be
-    /// minimized.
+    /// The kinds of violation that do not depend on the rest of the history, so their counterexamples can be minimized.
     /// </summary>
     public IReadOnlyCollection<string> MinimizableKinds { get; init; } = [];
 

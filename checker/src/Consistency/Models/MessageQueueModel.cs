@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>The history model for SQS FIFO queues.</summary>
 internal sealed class MessageQueueModel : IHistoryModel
 {
     public const string ModelName = "message-queue";

@@ -68,8 +68,8 @@ internal sealed class ServiceCheck(
     }
 
     /// <summary>
-    /// Parses the calls on one group of keys into atomic steps, and reports unsupported requests. At an unsupported
-    /// request that may have written, it returns the steps so far if <c>isSequential</c>, and otherwise null.
+    /// Parses the calls on one group of keys into atomic steps, and reports unsupported requests. Parsing stops at an
+    /// unsupported request that may have written. The result is then null, or the earlier steps if <c>isSequential</c>.
     /// </summary>
     private List<ServiceCall>? Parse(string? group, List<Call> calls, bool isSequential)
     {

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
 /// <summary>
-/// Compares the replies that one process got, on keys of its own, with those of Redis. After a difference that no
-/// deviation explains, or a command outside the model, its keys are not compared until they are deleted or overwritten.
+/// Checks one client's replies on its private keys against a Redis model. An unexplained mismatch or unmodelled command
+/// suspends checking of the affected keys until they are deleted or overwritten.
 /// </summary>
 /// <param name="group">The key group's name, for findings.</param>
 internal sealed class CompatibilityCheck(string group)
@@ -19,7 +19,6 @@ internal sealed class CompatibilityCheck(string group)
     private readonly Suspects _suspects = new();
     private readonly SequentialRun<Keyspace> _run = new(Keyspace.Empty, RedisHistory.Incompatible, group);
 
-    /// <summary>The differences from Redis found so far, in order.</summary>
     public List<Finding> Findings => _run.Findings;
 
     public long Compared { get; private set; }

@@ -16,7 +16,9 @@ internal sealed class ReverseScans(IEnumerable<RedisCommand> group)
     /// </summary>
     private HashSet<(string Name, double? Score)> Sent => field ??= [.. group.SelectMany(FindMembers)];
 
-    /// <summary>Returns the alternative outcomes of a ZREVRANGEBYSCORE in which members are skipped.</summary>
+    /// <summary>
+    /// Returns the possible replies to ZREVRANGEBYSCORE if elastickv's reverse scan wrongly skips members.
+    /// </summary>
     public IEnumerable<Outcome> FindOutcomes(RedisCommand command, OperationValue reply, Keyspace view, TimeRange now)
     {
         if (command is not { Name: "ZREVRANGEBYSCORE", Keys: [var key] }

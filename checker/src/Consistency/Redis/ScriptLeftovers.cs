@@ -19,8 +19,8 @@ internal sealed class ScriptLeftovers(RedisCommand command, IEnumerable<RedisCom
     private const string Deadline = "deadline";
 
     /// <summary>
-    /// Returns a recreated key's entry with the expired deadline that the script inherited, or null if it inherited
-    /// none.
+    /// Returns the entry of a key that a script recreated, with the old key's expired TTL applied. Null if the key
+    /// inherited no TTL.
     /// </summary>
     public static RedisEntry? FindExpired(Keyspace after, string key, RedisCall script) =>
         after.GetAside(Deadline, key) is { } old && after[key] is { Expiry: null } entry
@@ -44,8 +44,8 @@ internal sealed class ScriptLeftovers(RedisCommand command, IEnumerable<RedisCom
         commands.Any(one => one.Name is "SET" or "SETEX" && one.Keys.Contains(key));
 
     /// <summary>
-    /// Checks whether the command would load the expired deadline of a recreated key. Commands of the key's own type,
-    /// except SETNX, use the script's working copy instead.
+    /// Checks whether a scripted command would see a recreated key's old, expired TTL. Commands for the key's own data
+    /// type, except SETNX, use the script's working copy and do not.
     /// </summary>
     private bool HasOldDeadline(Keyspace view, string key) =>
         view.GetAside(CommandStep.Expired, key) is not null

@@ -18,8 +18,8 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
         [RedisEntry.Text, RedisEntry.List, RedisEntry.Hash, RedisEntry.Set, RedisEntry.SortedSet, RedisEntry.Stream];
 
     /// <summary>
-    /// Returns the old value of a key that a script gave another type, if elastickv may show that value again
-    /// afterwards; otherwise null. Adding to a list, sorted set or stream does not delete the old value.
+    /// Returns a key's value from before a script changed its type, if that value may reappear; otherwise null.
+    /// elastickv keeps the old value when the new type is a list, sorted set or stream.
     /// </summary>
     public static RedisEntry? FindSurvivor(Keyspace keyspace, string key) =>
         keyspace[key]?.Type is RedisEntry.List or RedisEntry.SortedSet or RedisEntry.Stream
@@ -66,8 +66,8 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
     }
 
     /// <summary>
-    /// Updates a key's hidden values of other types after a command: emptying exposes the next one, and deleting or
-    /// overwriting drops them all.
+    /// Updates a key's hidden values of other types after a command. Emptying the visible collection exposes the next
+    /// hidden value. Deleting or overwriting the key drops them all.
     /// </summary>
     private Keyspace UpdateHiddenValues(Outcome outcome, string key)
     {

@@ -4,9 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
 /// <summary>
-/// Compares the replies that one process got, on data of its own, with those of the service. A read that differs is
-/// blamed on the last write that no read has confirmed. After a difference that no deviation explains, the rows
-/// involved are not compared until they are overwritten.
+/// Checks one client's replies on its private data against an AWS service's model. A wrong read is blamed on the last
+/// write not yet read back. After an unexplained mismatch, the affected rows are ignored until overwritten.
 /// </summary>
 /// <param name="group">The key group's name, for findings.</param>
 internal sealed class ServiceComparison(string kind, string? group)

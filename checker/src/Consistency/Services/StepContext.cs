@@ -17,15 +17,15 @@ internal sealed class StepContext(TimeRange now, bool isAnswered, params IReadOn
 
     public bool IsAnswered => isAnswered;
 
-    /// <summary>The deviations that the step queried but that are disabled in this evaluation.</summary>
+    /// <summary>The disabled deviations from AWS behavior that could apply to this request.</summary>
     public List<Deviation> Declined { get; } = [];
 
     /// <summary>Returns the reply to match, or null if the call is indeterminate.</summary>
     public JsonObject? Seen(JsonObject? reply) => isAnswered ? reply : null;
 
     /// <summary>
-    /// Checks whether a deviation is enabled, and otherwise records it to be tried later. Call it only where the
-    /// deviation applies.
+    /// Checks whether a known deviation from AWS is enabled, and queues a disabled one for a later evaluation. Call
+    /// this only where the deviation applies.
     /// </summary>
     public bool IsEnabled(Deviation deviation)
     {

@@ -95,8 +95,8 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
     }
 
     /// <summary>
-    /// Handles a member that a range read omitted. Its score stays unknown, but it is a violation if the score was in
-    /// range throughout.
+    /// Records a sorted set member that a range read omitted as having an unknown score. Reports a violation if the
+    /// score was in range throughout the read.
     /// </summary>
     private void LeftOut(Operation invocation, Operation completion, int process, MemberCall call)
     {

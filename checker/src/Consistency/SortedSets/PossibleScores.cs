@@ -11,8 +11,8 @@ internal sealed class PossibleScores
     private const int Absent = -1;
 
     /// <summary>
-    /// The writes that may be the latest, each with the highest call number at its completion. Initially the member is
-    /// absent.
+    /// The writes that may determine the member's current score. <c>EndedAfter</c> is the last call invoked before the
+    /// write completed. A placeholder represents the initial absence.
     /// </summary>
     private readonly Dictionary<int, (long? Score, int EndedAfter)> _writes = new() { [Absent] = (null, Absent) };
 

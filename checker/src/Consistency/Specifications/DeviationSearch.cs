@@ -13,7 +13,8 @@ internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budg
     public const string NonSnapshotRead = "a read of several moments";
 
     /// <summary>
-    /// Returns findings for the deviations that explain the whole group, or null if none are found to.
+    /// Reports the known deviations from the specification that make these calls linearizable. Returns null if the
+    /// search finds none.
     /// </summary>
     public List<Finding>? Explain(List<SharedCall<T>> calls)
     {

@@ -9,7 +9,10 @@ internal interface ISpecifiedStep<T>
 {
     bool IsReadOnly { get; }
 
-    /// <summary>Returns every possible resulting state, with the deviations that it requires.</summary>
+    /// <summary>
+    /// Returns every state that the request could produce, each with the deviations from the specification that it
+    /// requires.
+    /// </summary>
     /// <param name="isAnswered">Whether there is a reply to match.</param>
     /// <param name="admits">Which deviations may be used.</param>
     IEnumerable<(T Contents, ImmutableArray<Deviation> Deviations)> Run(

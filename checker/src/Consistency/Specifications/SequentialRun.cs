@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
 /// <summary>
-/// Executes steps in a fixed order, and reports a deviation as soon as the replies cannot be explained without one.
+/// Checks requests against a specification in a fixed order. Reports a known deviation as soon as one is needed to
+/// explain the replies.
 /// </summary>
 /// <param name="empty">The initial contents.</param>
 /// <param name="group">The key group's name, for findings.</param>

@@ -32,7 +32,9 @@ internal sealed class StoredKey
     /// <summary>Whether the rows form exactly one intact value, or no value and no TTL.</summary>
     public bool IsLegal { get; }
 
-    /// <summary>The stored value, or null. If there are several, the one that most commands see.</summary>
+    /// <summary>
+    /// The stored value, or null. If the key has values of several types, this is the one that most commands see.
+    /// </summary>
     public RedisEntry? Entry { get; }
 
     /// <summary>Each name, value and score that a row holds.</summary>

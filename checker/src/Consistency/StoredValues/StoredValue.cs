@@ -9,7 +9,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 internal sealed record StoredValue(RedisEntry Entry, long Count, long Length)
 {
     /// <summary>
-    /// The deadline in its header, in Unix milliseconds: 0 for none, and null if it has no such field.
+    /// The expiry time in the value's header, in Unix milliseconds. 0 means no expiry; null means the header lacks the
+    /// field.
     /// </summary>
     public long? Deadline { get; init; }
 

@@ -25,8 +25,8 @@ internal sealed class SmallestProofs(
     private readonly Excerpts _excerpts = new(index);
 
     /// <summary>
-    /// Minimizes and deduplicates anomalies, most severe first. Only the first result is guaranteed to contain no
-    /// smaller forbidden anomaly of another type.
+    /// Minimizes and deduplicates anomalies, most severe first. The first result is minimal across all forbidden
+    /// anomaly types; the others only for their own type.
     /// </summary>
     /// <param name="anomalies">Most severe first.</param>
     /// <param name="asked">The anomalies that the requested model forbids.</param>
@@ -77,8 +77,8 @@ internal sealed class SmallestProofs(
     }
 
     /// <summary>
-    /// Extends the named transactions with the writers they read from, then with nearby transactions, until they prove
-    /// the anomaly. Returns null if they never do.
+    /// Grows a set of transactions until it proves the anomaly, or returns null. Adds the writers of the values read
+    /// first, then transactions close in time.
     /// </summary>
     private List<int>? ExtendUntilProven(List<int> named, Func<List<int>, bool> isEnough)
     {

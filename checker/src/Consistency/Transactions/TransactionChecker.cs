@@ -105,8 +105,8 @@ public sealed class TransactionChecker(
     }
 
     /// <summary>
-    /// Finds the consistency model that directly forbids <c>anomaly</c>, or else the weakest model that <c>anomaly</c>
-    /// violates, and returns everything that this model forbids.
+    /// Returns the anomalies forbidden by the model that <c>anomaly</c> most directly violates. Falls back to the
+    /// anomalies that this check forbids.
     /// </summary>
     private ForbiddenAnomalies ContradictedBy(string anomaly) =>
         options is not { IsOnlyAnomalies: true } && ConsistencyModels.Opposing(anomaly) is { } model

@@ -24,7 +24,10 @@ public sealed record DiskFacts(
     /// <summary>The ids of the Raft groups that have a folder <c>group-N</c>, in ascending order.</summary>
     public ImmutableArray<ulong> Groups { get; init; } = [];
 
-    /// <summary>The one of <see cref="Groups"/> whose log the cutover indexes refer to, if any.</summary>
+    /// <summary>
+    /// The id of the default Raft group in <see cref="Groups"/>, or null. The cutover indexes refer to this group's
+    /// log.
+    /// </summary>
     public ulong? DefaultGroup { get; init; }
 
     /// <summary>Reads the rollout state from the sidecars, and the order of key rotations from the Raft logs.</summary>

@@ -65,8 +65,8 @@ internal static class ShownPhases
     }
 
     /// <summary>
-    /// Returns the position at which to insert a phase: after the phase whose canaries precede its own, or else at the
-    /// end.
+    /// Returns where a phase belongs in <c>order</c>, judging by the order in which each phase's canaries were written.
+    /// Defaults to the end.
     /// </summary>
     private static int PlaceByValues(RunRecord run, List<string> order, string phase)
     {

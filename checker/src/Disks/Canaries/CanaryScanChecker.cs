@@ -165,9 +165,8 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     }
 
     /// <summary>
-    /// Names the data that the scan should have found on a disk, as proof that it works, but did not; null if nothing
-    /// is missing. That data is a value written before encryption or, if none can be expected, a wrapped key from the
-    /// sidecar.
+    /// Checks the scan's positive control, and describes what is missing or returns null. The scan must find a value
+    /// written before encryption. If no such value can be expected, it must find a wrapped key from the sidecar.
     /// </summary>
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {

@@ -25,7 +25,6 @@ internal sealed class FileLeaks(DiskImage image, string path, int markers, int n
 
     public string Path => path;
 
-    /// <summary>The number of distinct markers leaked in the file.</summary>
     public int Count { get; private set; }
 
     /// <summary>The indexes of all markers leaked in the file, fully or partially.</summary>

@@ -28,8 +28,8 @@ internal sealed record FileSegment(DiskImage Image, DiskFile File, long Start, l
     }
 
     /// <summary>
-    /// Extends each extent by the maximum needle length and merges overlaps, because a needle's zero bytes may lie in a
-    /// sparse hole.
+    /// Widens each data range by the longest search pattern and merges overlaps. A pattern's zero bytes may lie in a
+    /// sparse file's hole.
     /// </summary>
     private static IEnumerable<(long Start, long End)> Widen(IEnumerable<(long Start, long End)> extents, long length)
     {

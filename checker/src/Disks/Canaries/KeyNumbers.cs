@@ -14,7 +14,7 @@ internal sealed class KeyNumbers
     /// <summary>The fewest digits of a candidate number. Below 16 because leading zeros may be omitted.</summary>
     private const int MinDigits = 12;
 
-    /// <summary>Longer runs of digits are left to the decoders.</summary>
+    /// <summary>The most digits in a candidate number. Longer digit strings are left to the text decoders.</summary>
     private const int MaxDigits = 32;
 
     private readonly Dictionary<ulong, PartMatch> _words = [];

@@ -9,7 +9,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// </summary>
 internal static class LastingLeaks
 {
-    /// <summary>The leaks of all images, in the order of captures, without those that a later image of the same node shows in the same file.</summary>
+    /// <summary>
+    /// Returns each file's leaks in capture order, omitting those that a later capture of that file still shows.
+    /// </summary>
     public static IEnumerable<FileLeaks> Deduplicate(IReadOnlyCollection<FileLeaks> leaks, ImmutableArray<DiskImage> images)
     {
         foreach (var file in leaks.GroupBy(leak => (leak.Image.QualifiedNode, leak.Path)))

@@ -15,8 +15,8 @@ internal readonly record struct Marker(ReadOnlyMemory<byte> Value, Canary? Canar
     public string? Spelling { get; init; }
 
     /// <summary>
-    /// Whether the encoding only escapes a few characters, so that the search for parts of the raw value also covers
-    /// this marker.
+    /// Whether this is a quoted form of the value. Quoting changes few characters, so the search for fragments of the
+    /// raw value covers it.
     /// </summary>
     public bool IsQuoted { get; init; }
 

@@ -22,7 +22,8 @@ public sealed class ReadableKeysChecker : IChecker
     public string Name => Title;
 
     /// <summary>
-    /// The places that <see cref="CheckResult.Looked"/> counts, by <see cref="CanaryScanChecker.FoundName"/>.
+    /// The disk locations whose matches are counted in <see cref="CheckResult.Looked"/>, under names from
+    /// <see cref="CanaryScanChecker.FoundName"/>.
     /// </summary>
     public static ImmutableArray<Place> Columns { get; } = [Place.Store, Place.Snapshots, Place.RaftLog];
 

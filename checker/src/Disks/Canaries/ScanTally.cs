@@ -28,7 +28,6 @@ internal sealed class ScanTally(
     private readonly SortedDictionary<int, Sighting> _unclear = [];
     private long _bytes;
 
-    /// <summary>The number of leaks per file that are reported individually.</summary>
     public int ListedPerFile { get; init; } = DefaultListedPerFile;
 
     public long Bytes => Interlocked.Read(ref _bytes);
@@ -65,7 +64,9 @@ internal sealed class ScanTally(
         }
     }
 
-    /// <summary>Records a partial match as a leak, unless the marker is allowed at that location.</summary>
+    /// <summary>
+    /// Reports part of a searched value as a leak, unless that value may be in cleartext at this location.
+    /// </summary>
     public void Add(Origin origin, PartMatch part, Layer? layer)
     {
         if (IsValueInReply(part.Value, origin))

@@ -31,18 +31,20 @@ internal sealed class SharedBytes
     public NeedleIndex Index { get; private set; }
 
     /// <summary>
-    /// For each marker, the rank of the earliest phase that wrote its bytes: -1 for a control, the highest for a secret.
+    /// For each searched value, the ordinal of the earliest rollout phase that wrote its bytes. Positive controls have
+    /// -1; secrets have <c>int.MaxValue</c>.
     /// </summary>
     public int[] Ranks { get; }
 
-    /// <summary>The markers whose needle is still part of an earlier value.</summary>
+    /// <summary>Flags the searched values whose search pattern still occurs in an earlier value.</summary>
     public BitArray Ambiguous { get; }
 
     private static int RankOf(Marker marker, PlacementRules rules) =>
         marker.Canary is { } canary ? rules.Rank(canary.Phase) : marker.IsControl ? -1 : int.MaxValue;
 
     /// <summary>
-    /// Chooses new needles for canaries whose needle occurs in an earlier value. Returns whether any changed.
+    /// Chooses new search patterns for canaries whose pattern also occurs in an earlier value. Returns whether any
+    /// changed.
     /// </summary>
     private bool MoveNeedles()
     {

@@ -50,7 +50,9 @@ internal static class Spellings
         ]);
     }
 
-    /// <summary>Returns a marker for the quoted text, or none if the raw value's needle already matches it.</summary>
+    /// <summary>
+    /// Returns a search pattern for a canary's quoted form, unless the search for the raw value would find it too.
+    /// </summary>
     private static Marker[] Quoted(Canary canary, string name, string text)
     {
         var bytes = Encoding.UTF8.GetBytes(text);

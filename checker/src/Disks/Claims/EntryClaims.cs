@@ -15,8 +15,8 @@ internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
     private readonly HashSet<(string Prefix, bool IsAdded)> _reported = [];
 
     /// <summary>
-    /// Returns a message suffix citing the user-supplied inventory lines that a differing row may contradict, or an
-    /// empty string.
+    /// Returns a message suffix that cites the user's format declarations which a mismatched row may contradict. Empty
+    /// if there are none.
     /// </summary>
     public string Cite(string row)
     {

@@ -53,7 +53,7 @@ internal sealed class RowClaims(AuditNotes notes)
         }
     }
 
-    /// <summary>Reports each unlisted prefix once, after all rows were taken.</summary>
+    /// <summary>Reports each row key prefix that the format inventory lacks. Call after all rows are checked.</summary>
     public void Close()
     {
         foreach (var (prefix, (sample, source, offset)) in _unlisted)

@@ -46,7 +46,9 @@ internal static class AddedStores
         }
     }
 
-    /// <summary>The timestamp of the first encrypted row after the last one in cleartext.</summary>
+    /// <summary>
+    /// Estimates when encryption began: the commit timestamp of the first encrypted row after the last cleartext row.
+    /// </summary>
     private static ulong? FindCutover(DiskImage image)
     {
         var lastClear = 0UL;

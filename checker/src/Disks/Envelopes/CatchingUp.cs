@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Recognizes rows that appear to be encrypted too early only because their node was catching up: it received the keys
-/// with a snapshot from before their activation, and used them for the entries that followed.
+/// Recognizes rows that look encrypted too early because their node was catching up. The node got the keys with an
+/// older snapshot, and used them for entries that predate their activation.
 /// </summary>
 /// <remarks>
 /// Such a node encrypts everything until its next snapshot install, while another node has the same version in the

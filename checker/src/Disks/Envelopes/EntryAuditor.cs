@@ -21,7 +21,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     /// <summary>The name of the counter of undecoded log entries that may write rows.</summary>
     public const string Undecoded = "undecoded-entries";
 
-    /// <summary>The keys whose values are in entries of an unknown format.</summary>
+    /// <summary>The client keys whose values occur in Raft log entries of an unknown format.</summary>
     private readonly HashSet<string> _hidden = new(StringComparer.Ordinal);
 
     /// <summary>Checks every entry in an image's Raft log and returns the fully read log.</summary>

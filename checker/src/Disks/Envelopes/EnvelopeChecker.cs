@@ -77,8 +77,8 @@ public sealed class EnvelopeChecker : IChecker
     private static long LiveRows(AuditNotes notes) => notes.Counted("clear-rows") + notes.Counted("sealed-rows");
 
     /// <summary>
-    /// Checks whether a disk may be empty because its node joined as a replacement and was captured before the final
-    /// recovery.
+    /// Checks whether a captured disk may be empty: its node joined as a new member, and the capture preceded the final
+    /// healing of faults.
     /// </summary>
     private static bool MayBeEmpty(RunRecord run, NodeDuties duties, DiskImage image) =>
         !duties.IsAfterHealing(image) && run.Timeline.Any(happened =>

@@ -4,14 +4,14 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Detects entries under a replaced Raft key that cannot have been in flight during the rotation. In-flight proposals
-/// do not depend on each other and are appended within a few commit rounds.
+/// Detects log entries that use the old Raft key too long after a rotation. Only proposals already in flight may use
+/// it. Those do not depend on each other, and are appended within a few commit rounds.
 /// </summary>
 internal sealed class LateRounds
 {
     /// <summary>
-    /// The longest tolerated chain of transactions that each saw the previous one's commit yet still use the replaced
-    /// Raft key. A short chain is legal, because a proposer may apply entries before its leader does.
+    /// The longest allowed chain of dependent transactions that use the old Raft key after a rotation. A short chain is
+    /// legal, because a proposer may apply entries before its leader does.
     /// </summary>
     private const int MostDependent = 2;
 
@@ -25,8 +25,8 @@ internal sealed class LateRounds
     private int _rounds;
 
     /// <summary>
-    /// Processes the next entry that uses the old key after a rotation. Returns why it cannot have been in flight, or
-    /// null.
+    /// Checks the next log entry that still uses the old key after a rotation. Returns why the entry cannot have been
+    /// in flight during the rotation, or null.
     /// </summary>
     public string? Take(WalLog log, WalEntry entry, ReadOnlyMemory<byte> plain)
     {

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Checks rows that a node's earlier snapshot lacks: they must be encrypted if that snapshot follows the cutover, and
-/// use the new key if it follows a rotation.
+/// Checks rows written after one of the node's snapshots. If encryption was on by that snapshot, they must be
+/// encrypted. If the key was rotated by then, they must use the new key.
 /// </summary>
 internal sealed class LateRowRules(RowSource source, LateRows late, DiskKeys keys, Rotations rotations, RowAuditor rows)
 {

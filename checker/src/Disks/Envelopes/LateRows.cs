@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Identifies rows applied after a Raft index, by their absence from the node's first snapshot at or above it. Commit
-/// timestamps cannot be used, since they do not follow log order.
+/// Identifies rows written after a Raft index: they are absent from the node's first snapshot that covers the index.
+/// Commit timestamps cannot tell, since they do not follow log order.
 /// </summary>
 internal sealed class LateRows(DiskImage image)
 {
@@ -22,7 +22,9 @@ internal sealed class LateRows(DiskImage image)
 
     private List<RowSource> Sources => field ??= [.. RowSources.Of(image)];
 
-    /// <summary>The earliest snapshot at or above an index; null if none precedes the source.</summary>
+    /// <summary>
+    /// Returns the earliest snapshot that covers a log index and is older than <c>source</c>, or null.
+    /// </summary>
     /// <exception cref="IOException">A file cannot be opened.</exception>
     public RowSource? FindBaseline(ulong index, RowSource source) => index == 0
         ? null

@@ -12,9 +12,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Checks each row's encryption against the Raft index that wrote it: cleartext up to the storage cutover (unless
-/// rewritten), encrypted above it, and under the new key above a rotation. The index comes from the log, or is bounded
-/// by the applied indexes in Pebble.
+/// Checks each row's encryption against the Raft index that wrote it. Rows must be cleartext up to the storage cutover,
+/// unless rewritten, and encrypted afterwards. Rows after a rotation must use the new key. The index comes from the
+/// log, or is bounded by Pebble's applied indexes.
 /// </summary>
 internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes, Rotations rotations, Lazy<KnownWriters> writers, bool isRewritten, RowAuditor rows)
 {
@@ -100,8 +100,8 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
     }
 
     /// <summary>
-    /// Checks whether a row may have been encrypted while its node replayed older entries after a restart. Its nonce
-    /// then has a later epoch than the one in which the node received the key.
+    /// Checks whether a row may have been encrypted during log replay after a restart. Such a row's nonce epoch is
+    /// later than the epoch in which its node received the key.
     /// </summary>
     private bool MayBeReplayed(StoredRow row)
     {

@@ -18,8 +18,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotations)
 {
     /// <summary>
-    /// The assumed maximum of concurrent proposals. This many may pick the old key before a rotation but draw their
-    /// nonce after the new key's first use.
+    /// The assumed maximum number of concurrent proposals. After a new key's first use, this many later nonces may
+    /// still be used with the old key.
     /// </summary>
     internal const ulong InFlight = 256;
 
@@ -32,7 +32,9 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
            select (happened.Time, key.Value),
     ];
 
-    /// <summary>Whether the storage key was rotated more than once. Phases record only the first rotation.</summary>
+    /// <summary>
+    /// Whether the storage key was rotated more than once. A value's rollout phase then no longer identifies its key.
+    /// </summary>
     private readonly bool _isRotatedAgain =
         run.Timeline.Count(happened => happened is { Kind: RunEventKind.RolloutBegin, Name: "rotate-storage" }) > 1;
 
@@ -52,7 +54,8 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         index is { } at && (rotations.Retired(key, at) ?? rotations.Retired(key, ulong.MaxValue)) is not null;
 
     /// <summary>
-    /// Returns why an entry's key was provably already replaced, or null. Call for each log's entries in order.
+    /// Describes the proof that a log entry was encrypted with an already replaced key, or returns null. Call it for
+    /// each log's entries in order.
     /// </summary>
     /// <param name="log">Identifies the log.</param>
     /// <param name="entry">The entry, above the raft cutover.</param>

@@ -163,7 +163,8 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
     }
 
     /// <summary>
-    /// Whether bytes are an envelope that authenticates for this row, with any expiry it may have had, or as a raft envelope.
+    /// Checks whether bytes decrypt as a Raft envelope or as this row's storage envelope, with the stored expiry or
+    /// none.
     /// </summary>
     private bool IsEnvelope(ReadOnlySpan<byte> bytes, StoredRow row)
     {
@@ -207,7 +208,7 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
         return known;
     }
 
-    /// <summary>Reports a row that was sealed under a key after its rotation.</summary>
+    /// <summary>Reports a row that was encrypted with a key that had already been replaced.</summary>
     public void ReportRetiredKey(RowSource source, StoredRow row, KnownKey key, string why) =>
         Report(source, row, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
 

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Checks that a snapshot's header, file name, applied index and Raft token agree (spec §11). A snapshot at or above
-/// the Raft cutover must record that cutover; an earlier one may, if its node rebuilt the sidecar from a peer.
+/// Checks that a snapshot's header, file name, applied index and <c>.snap</c> file agree (spec §11). Snapshots from the
+/// Raft cutover on must record its index. Earlier ones may too, if the sidecar was rebuilt from a peer.
 /// </summary>
 internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
 {

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Checks a Pebble store whose own log has no cutover and no rotations, by the order in which it wrote its rows. Once
-/// it has encrypted a row it writes no cleartext, and once it has moved to a new key it does not return to the old one.
+/// Checks the order of writes in a Pebble store whose Raft log records no cutover or rotation. No cleartext row may
+/// follow an encrypted one. No row may use an old key after a newer one.
 /// </summary>
 internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
 {
@@ -27,7 +27,10 @@ internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
         Visit(image, order, (source, row) => Check(source, row, firstUses));
     }
 
-    /// <summary>Visits the live rows that the node wrote itself. Those of a restored snapshot have no order.</summary>
+    /// <summary>
+    /// Visits the live rows that the node wrote itself. Skips rows restored from a snapshot, whose write order is
+    /// unknown.
+    /// </summary>
     private static void Visit(DiskImage image, StoreOrder order, Action<RowSource, StoredRow> visit) =>
         DiskWalk.Rows(image, new AuditNotes(), source =>
         {

@@ -39,8 +39,8 @@ internal sealed class RaftGroups
     public RunRecord DefaultRun { get; }
 
     /// <summary>
-    /// Runs a check for each Raft group with that group's keys and cutovers. If there are several, findings name their
-    /// group.
+    /// Runs a check for each Raft group with that group's keys and cutovers. With the raft envelope enabled,
+    /// non-default groups are reported as unchecked instead. With several groups, findings name theirs.
     /// </summary>
     public void CheckEach(AuditNotes notes, Action<RaftGroup, DiskKeys> check)
     {

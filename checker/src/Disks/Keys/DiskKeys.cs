@@ -39,7 +39,10 @@ internal sealed class DiskKeys : IDisposable
     /// <summary>Every key that could be unwrapped.</summary>
     public KeyRing Ring { get; } = new();
 
-    /// <summary>Whether the indexes in the sidecars refer to this group's log. If not, both cutovers are 0.</summary>
+    /// <summary>
+    /// Whether the checked Raft group is the default one, to which the sidecars' indexes refer. If not, both cutover
+    /// indexes are 0.
+    /// </summary>
     public bool IsDefaultGroup { get; }
 
     /// <summary>Whether any sidecar has passed the storage cutover.</summary>
@@ -48,15 +51,15 @@ internal sealed class DiskKeys : IDisposable
     /// <summary>Whether any sidecar has passed the raft cutover.</summary>
     public bool HasRaftEnvelope { get; private set; }
 
-    /// <summary>The index above which values are sealed, 0 when no sidecar knows one.</summary>
+    /// <summary>The Raft index after which stored values are encrypted; 0 if unknown.</summary>
     public ulong StorageCutover { get; private set; }
 
-    /// <summary>The index above which the log is sealed, 0 when no sidecar knows one.</summary>
+    /// <summary>The Raft index after which log entries are encrypted; 0 if unknown.</summary>
     public ulong RaftCutover { get; private set; }
 
     /// <summary>
-    /// Checks whether a node's sidecar lists a key. Also true if the sidecar is unreadable, or before the last capture,
-    /// when it may lag or have been rolled back.
+    /// Checks whether a node's sidecar lists a data key. Assumes so if the sidecar is unreadable. Also assumes so for
+    /// captures before the last, whose sidecars may lag or be rolled back.
     /// </summary>
     public bool IsListed(DiskImage image, uint keyId) =>
         !_moments.IsLast(image) || !_sidecars.TryGetValue(image, out var sidecar) || sidecar.Keys.ContainsKey(keyId);
@@ -80,8 +83,8 @@ internal sealed class DiskKeys : IDisposable
     public bool MayExist(uint keyId) => !HasSidecars || _sidecars.Values.Any(sidecar => sidecar.Keys.ContainsKey(keyId));
 
     /// <summary>
-    /// Whether enough sidecars are readable to know all keys and cutovers. False if the sidecar of a node that was not
-    /// at rest is missing, since that node alone may have known the latest change.
+    /// Whether the readable sidecars reveal all keys and cutovers. False if a node that was not at rest lacks its
+    /// sidecar. That node alone may have known the latest change.
     /// </summary>
     public bool HasSidecars => _sidecars.Count > 0 && !_isOneMissing;
 
@@ -89,7 +92,10 @@ internal sealed class DiskKeys : IDisposable
 
     public Sidecar? SidecarOf(DiskImage image) => _sidecars.GetValueOrDefault(image);
 
-    /// <summary>The index of this group's log that a node's sidecar proves it has applied, or 0.</summary>
+    /// <summary>
+    /// Returns the applied Raft index in a node's sidecar. Returns 0 without a sidecar, or for a non-default Raft
+    /// group.
+    /// </summary>
     public ulong AppliedIndexOf(DiskImage image) => IsDefaultGroup ? SidecarOf(image)?.RaftAppliedIndex ?? 0 : 0;
 
     public void Dispose() => Ring.Dispose();

@@ -52,8 +52,8 @@ internal sealed class NodeIdentities
     }
 
     /// <summary>
-    /// Identifies a disk that has no node folder by its command-line name, unless the member list or registry
-    /// contradicts that.
+    /// Takes a disk's Raft id from its name on the command line, when no folder name reveals it. The member list or
+    /// writer registry must not contradict that id.
     /// </summary>
     private NodeIdentity OnlyNamed(DiskImage image)
     {

@@ -56,8 +56,8 @@ internal sealed class LeftoverChecker : IChecker
         select new Leftover(disk with { Files = [.. files], Beside = [] }, files.Key!, kill);
 
     /// <summary>
-    /// Finds the kill that left a temporary path, or null. A temporary sidecar is attributed to the last kill, since
-    /// its folder is not listed at kills and is not written at the end of a run.
+    /// Finds the kill that left a temporary file, or null. A temporary sidecar is blamed on the last kill, because
+    /// kills do not record that folder's contents and the final stop does not write there.
     /// </summary>
     private static RunEvent? FindKill(List<RunEvent> events, TemporaryPath left)
     {

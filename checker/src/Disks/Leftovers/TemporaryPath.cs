@@ -27,8 +27,8 @@ internal sealed record TemporaryPath(string Path, string Kind)
     }
 
     /// <summary>
-    /// Returns the name of a <c>.tmp</c> file with its digits masked. Returns null for other files, those that
-    /// <c>Find</c> matches, and the working files of the WAL and store.
+    /// Returns a <c>.tmp</c> file's name with its digits masked, or else null. Ignores the WAL's and store's working
+    /// files, and the temporary copies that <c>Find</c> recognizes.
     /// </summary>
     public static string? FindScratch(string file) => file.Split('/') is [.., not ("wal" or StoreFolder), var name]
         && name.Contains(".tmp", StringComparison.Ordinal) && !name.Contains(" (deleted", StringComparison.Ordinal)

@@ -104,7 +104,10 @@ internal sealed class DecodedDisk
         }
     }
 
-    /// <summary>Tries to decrypt every proposal, since a damaged sidecar may not know the raft cutover.</summary>
+    /// <summary>
+    /// Records a Raft proposal, decrypted if possible. Decryption is always tried, since a damaged sidecar may lack the
+    /// raft cutover index.
+    /// </summary>
     private void AddEntry(WalEntry entry, KeyRing ring)
     {
         if (entry.Type != 0 || !RaftPayload.TryParse(entry.Data, out var payload))

@@ -36,7 +36,10 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
     public LifeAudit Acknowledge(string key, byte[] value) =>
         this with { Written = Written.Add(new Canary(Phases[^1], key, value, Acked: true)) };
 
-    /// <summary>Decodes the last of a cluster's disks, and returns the audit with the new keys and nonces.</summary>
+    /// <summary>
+    /// Decodes the last disk in <c>images</c>. Also returns a copy of the audit that includes the newly seen keys and
+    /// nonces.
+    /// </summary>
     public (LifeAudit Audit, DecodedDisk Disk) Add(IReadOnlyList<DiskImage> images)
     {
         var sidecars = images.Select(DecodedDisk.ReadSidecar).OfType<Sidecar>().Aggregate(

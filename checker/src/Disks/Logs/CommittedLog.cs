@@ -37,7 +37,10 @@ internal sealed class CommittedLog
     /// <summary>Checks whether any disk proves that the entry was committed.</summary>
     public bool IsCommitted(WalEntry entry) => _committed.Contains(entry.Index, entry.Term);
 
-    /// <summary>Whether another entry was committed in its place, or a later leader began at or below it.</summary>
+    /// <summary>
+    /// Checks whether an entry can never commit: another was committed at its index, or a later term began at or below
+    /// that index.
+    /// </summary>
     public bool IsLost(WalEntry entry) => !IsCommitted(entry) && IsReplaced(entry.Index, entry.Term);
 
     private ReplicaProgress ProgressOf(DiskImage image) =>
@@ -54,8 +57,8 @@ internal sealed class CommittedLog
     }
 
     /// <summary>
-    /// Marks the entries that a replica applied as committed. Ignores an applied index that came from a snapshot, or
-    /// that covers a lost entry, which is a bug for the checkers to find.
+    /// Marks a replica's applied entries as committed, unless its applied index came from a snapshot. Also skips a
+    /// replica that applied a superseded entry, which is a bug for the checkers to find.
     /// </summary>
     private void AddApplied(ReplicaProgress replica)
     {

@@ -24,7 +24,10 @@ internal sealed class KeyEntries
     /// <summary>The encryption control entries in write order, committed or not.</summary>
     public List<WalEntry> All { get; } = [];
 
-    /// <summary>The lowest index of an entry in an unknown format, which may have done anything.</summary>
+    /// <summary>
+    /// The index of the first entry in an unknown format; <c>ulong.MaxValue</c> if there is none. Such an entry may
+    /// have changed the keys.
+    /// </summary>
     public ulong FirstUnknown { get; private set; } = ulong.MaxValue;
 
     public static KeyEntries Of(DiskImage image, DiskKeys keys) =>

@@ -8,7 +8,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Logs;
 /// <param name="Plaintext">Digest of its value; null for a deletion.</param>
 internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulong Commit, UInt128? Plaintext)
 {
-    /// <summary>The position of its request in the log. Requests of one entry can share a version.</summary>
+    /// <summary>
+    /// The log position of the request that wrote the row. Requests in one entry can share a version.
+    /// </summary>
     public int Request { get; init; }
 
     /// <summary>
@@ -20,8 +22,8 @@ internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulon
     public bool MayBeRefused { get; init; }
 
     /// <summary>
-    /// Whether the row's stored timestamp may exceed <c>Commit</c>, because an entry that no log still holds may
-    /// already have used that timestamp.
+    /// Whether the row's stored timestamp may exceed <c>Commit</c>, because a log entry that is no longer available may
+    /// have used <c>Commit</c> already.
     /// </summary>
     public bool MayRise { get; init; }
 }

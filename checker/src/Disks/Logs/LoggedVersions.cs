@@ -70,8 +70,8 @@ internal sealed class LoggedVersions
     public bool NeedsBeginning { get; private set; }
 
     /// <summary>
-    /// The undecoded entry types, each with its format inventory line and first index. They do not count as gaps,
-    /// because <c>EntryClaims</c> handles their rows.
+    /// The log entry types that are declared but not decoded, each with its declaration and first index. They are not
+    /// gaps in the log, because <c>EntryClaims</c> handles their rows.
     /// </summary>
     public Dictionary<string, (InventoryLine Line, ulong First)> Undecoded { get; } = new(StringComparer.Ordinal);
 

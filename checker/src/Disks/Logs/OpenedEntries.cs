@@ -17,7 +17,9 @@ internal static class OpenedEntries
     public static bool IsOfUnknownFormat(WalEntry entry, DiskKeys keys) =>
         UnknownFraming(entry, keys) is not null || (TryPlain(entry, keys, out var plain) && EntryFormat.Unknown(plain) is not null);
 
-    /// <summary>Names the unknown version of an entry's framing or of its raft envelope; null if it has none.</summary>
+    /// <summary>
+    /// Describes a log entry's framing or envelope version if the suite does not know it; otherwise returns null.
+    /// </summary>
     public static Unlisted? UnknownFraming(WalEntry entry, DiskKeys keys)
     {
         if (entry.Type != 0 || entry.Data.IsEmpty)

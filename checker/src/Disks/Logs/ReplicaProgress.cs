@@ -34,7 +34,9 @@ internal sealed class ReplicaProgress
     /// <summary>The lowest index that the replica's WAL has for each term, including overwritten entries.</summary>
     public Dictionary<ulong, ulong> FirstOfTerm { get; } = [];
 
-    /// <summary>The entries that its log records as committed, even if a snapshot replaced them later.</summary>
+    /// <summary>
+    /// The entries that the replica's log records as committed, even if a snapshot later replaced them.
+    /// </summary>
     public TermRanges Committed { get; } = new();
 
     public HashSet<(ulong Term, ulong Candidate)> Votes { get; } = [];
@@ -55,8 +57,8 @@ internal sealed class ReplicaProgress
     public static ReplicaProgress Of(DiskImage image) => Derived.FromFiles(image.Files, () => new ReplicaProgress(image));
 
     /// <summary>
-    /// Records a hard state's vote and commit index. The index is trusted only at an entry of the current term, where
-    /// the log must match the leader's.
+    /// Records a hard state's vote and commit index. The commit index counts only if its entry is from the current
+    /// term, because the log must then match the leader's.
     /// </summary>
     private void Take(WalState state)
     {

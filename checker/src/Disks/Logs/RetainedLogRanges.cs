@@ -29,10 +29,9 @@ internal sealed class RetainedLogRanges
         _held.Add((entry.Index, entry.Index));
     }
 
-    /// <summary>The last index that any log holds.</summary>
     public ulong Last => _held.Select(stretch => stretch.Last).DefaultIfEmpty().Max();
 
-    /// <summary>Whether everything from one index to another is held by some log.</summary>
+    /// <summary>Checks whether the captured Raft logs cover all indexes from <c>first</c> to <c>last</c>.</summary>
     public bool Hold(ulong first, ulong last)
     {
         foreach (var stretch in _held.OrderBy(stretch => stretch.First))

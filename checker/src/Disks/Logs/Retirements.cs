@@ -16,7 +16,10 @@ internal static class Retirements
         KeyRetirement.IsIn(run.Timeline) || run.Disks.SelectMany(image => KeyEntries.Of(image, keys).All)
             .Any(entry => OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry));
 
-    /// <summary>The index at which each key was retired, unless a later entry registers a writer under its id.</summary>
+    /// <summary>
+    /// Maps each retired data key to the log index of its retirement. Omits key ids under which a writer registers
+    /// later.
+    /// </summary>
     public static Dictionary<uint, ulong> FindCommitted(RunRecord run, DiskKeys keys)
     {
         var committed = CommittedLog.Of(run);

@@ -15,7 +15,10 @@ internal sealed class Rotations(CommittedLog committed)
 {
     private readonly Dictionary<KeyPurpose, ImmutableArray<(ulong Index, ulong Term, uint Key)>> _ofPurpose = [];
 
-    /// <summary>The first entry of an unknown format. It may be a rotation, so from there on no key is known to be retired.</summary>
+    /// <summary>
+    /// The index of the first entry in an unknown format. That entry may be a rotation, so the active keys after it are
+    /// unknown.
+    /// </summary>
     private ulong _firstUnknown = ulong.MaxValue;
 
     public static Rotations Of(RunRecord run, DiskKeys keys, CommittedLog committed)
@@ -41,10 +44,13 @@ internal sealed class Rotations(CommittedLog committed)
         return rotations;
     }
 
-    /// <summary>The index of the first rotation of a purpose, 0 if no log holds one.</summary>
+    /// <summary>The index of the first rotation of the storage or Raft key; 0 if no log holds one.</summary>
     public ulong First(KeyPurpose purpose) => _ofPurpose.TryGetValue(purpose, out var rotations) ? rotations[0].Index : 0;
 
-    /// <summary>The last rotation of a purpose, null if no log holds one or it is not known to be the last.</summary>
+    /// <summary>
+    /// Returns the last rotation of the storage or Raft key. Null if the logs hold none, or contain an entry of unknown
+    /// format.
+    /// </summary>
     public (ulong Index, ulong Term, uint Key)? Last(KeyPurpose purpose) =>
         _firstUnknown == ulong.MaxValue && _ofPurpose.TryGetValue(purpose, out var rotations) ? rotations[^1] : null;
 
@@ -52,7 +58,10 @@ internal sealed class Rotations(CommittedLog committed)
     public (ulong Index, ulong Term, uint Key)? Of(KnownKey key) =>
         _ofPurpose.TryGetValue(key.Purpose, out var rotations) && rotations.Any(rotation => rotation.Key == key.Id) ? rotations.First(rotation => rotation.Key == key.Id) : null;
 
-    /// <summary>The rotation that took a key out of use before an index; null when none did, or it is not known.</summary>
+    /// <summary>
+    /// Returns the rotation that replaced <c>key</c> before <c>index</c>. Null if there is none, or an earlier entry
+    /// has an unknown format.
+    /// </summary>
     public (ulong Index, ulong Term, uint Key)? Retired(KnownKey key, ulong index)
     {
         if (index > _firstUnknown || !_ofPurpose.TryGetValue(key.Purpose, out var rotations))
@@ -70,7 +79,9 @@ internal sealed class Rotations(CommittedLog committed)
     /// <summary>Checks whether an entry was superseded by another leader and can never commit.</summary>
     public bool IsLost(WalEntry entry) => committed.IsLost(entry);
 
-    /// <summary>The index of the last rotation of a purpose below an index, 0 if there is none.</summary>
+    /// <summary>
+    /// The index of the last rotation of the storage or Raft key below <c>index</c>; 0 if there is none.
+    /// </summary>
     public ulong Below(KeyPurpose purpose, ulong index)
     {
         ulong below = 0;

@@ -2,7 +2,6 @@ using System.Buffers;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>The byte sets that encodings draw from.</summary>
 internal static class Alphabets
 {
     private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";

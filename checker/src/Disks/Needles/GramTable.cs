@@ -38,7 +38,7 @@ internal sealed class GramTable
     /// <summary>The right shift that turns a hash into an index into <c>Filter</c>.</summary>
     public int FilterShift => _filterShift;
 
-    /// <summary>Tests a hash's first three bits in its Bloom filter word.</summary>
+    /// <summary>Checks whether a hash may be in the table, by testing three bits of its Bloom filter word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool MayHold(ulong word, ulong hash) => (FirstBits(hash) & ~word) == 0;
 
@@ -78,8 +78,8 @@ internal sealed class GramTable
     }
 
     /// <summary>
-    /// Returns the link to a hash's entries for <see cref="Take"/>, or 0 if it has none. Slots store 32 hash bits to
-    /// avoid needless comparisons.
+    /// Returns a cursor over a hash's entries, to pass to <see cref="Take"/>, or 0 if there are none. Slots store 32
+    /// hash bits to avoid needless comparisons.
     /// </summary>
     public uint Find(ulong hash)
     {
@@ -93,7 +93,9 @@ internal sealed class GramTable
         return 0;
     }
 
-    /// <summary>Returns the entry number at a link and advances the link. Returns 0 at the end.</summary>
+    /// <summary>
+    /// Returns the entry number at the cursor <c>link</c> and advances the cursor. Returns 0 at the end.
+    /// </summary>
     public uint Take(ref uint link)
     {
         if ((link & Shared) == 0)

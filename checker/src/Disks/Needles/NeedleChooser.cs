@@ -3,22 +3,26 @@ using System.Buffers.Binary;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Chooses each marker's search pattern, skipping prefixes that many markers share, since every hit on those would be
-/// compared with all of them.
+/// Chooses which part of each value to search for. Avoids common prefixes, since each hit would be compared with many
+/// values.
 /// </summary>
 internal static class NeedleChooser
 {
     private const int Step = 8;
 
-    /// <summary>A part that at most this many markers share is rare enough.</summary>
+    /// <summary>The most values that may share a search pattern before a more distinctive pattern is sought.</summary>
     private const int Rare = 16;
 
     /// <summary>
-    /// The number of hash bits used to count common substrings. A collision only moves a needle further along.
+    /// The number of hash bits used to count common substrings. A collision only makes the search use a later part of a
+    /// value.
     /// </summary>
     private const int CountBits = 22;
 
-    /// <summary>One needle for each marker, in the same order. Markers shorter than the minimum must have been left out.</summary>
+    /// <summary>
+    /// Chooses a search pattern for each value, in order. Values must be at least <c>NeedleIndex.MinimumNeedle</c>
+    /// bytes long.
+    /// </summary>
     public static Needle[] Choose(IReadOnlyList<ReadOnlyMemory<byte>> markers)
     {
         var starts = new int[markers.Count];

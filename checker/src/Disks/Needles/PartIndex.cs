@@ -24,7 +24,9 @@ internal sealed class PartIndex
     private readonly int[] _firsts;
     private readonly GramTable _table;
 
-    /// <summary>The two-byte prefix filter, or null if there are too many entries.</summary>
+    /// <summary>
+    /// A filter on the first two bytes of the indexed substrings; null if there are too many substrings.
+    /// </summary>
     private readonly PrefixFilter? _beginnings;
     private readonly ulong _neverSet;
 

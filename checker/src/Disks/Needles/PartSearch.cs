@@ -9,8 +9,8 @@ internal sealed class PartSearch
     public const long MostEntries = 1 << 22;
 
     /// <summary>
-    /// The largest file, in bytes, that gets the full fragment search, which is the slowest part of the scan. In larger
-    /// files it covers only long text runs and decoded data.
+    /// The largest file, in bytes, that is searched in full for value fragments, the slowest part of the scan. In
+    /// larger files, only long stretches of text and decoded data are searched.
     /// </summary>
     public const long LongestFile = 64 << 20;
 
@@ -27,7 +27,6 @@ internal sealed class PartSearch
         _others = IndexOf(values, members.FindAll(value => !IsText(values[value])));
     }
 
-    /// <summary>The number of values whose fragments are searched for.</summary>
     public int Count { get; }
 
     /// <summary>Searches for fragments of both binary and text values.</summary>
@@ -44,7 +43,8 @@ internal sealed class PartSearch
     public void SearchRun(ReadOnlySpan<byte> run, List<PartMatch> matches) => _texts?.Search(run, matches);
 
     /// <summary>
-    /// The minimum length of a text run to search for fragments. It excludes the many short row keys.
+    /// The length from which a stretch of printable text is searched for fragments of values. This minimum skips the
+    /// many short row keys.
     /// </summary>
     public int ShortestRun => _texts is null ? int.MaxValue : PartIndex.ShortestPart + sizeof(uint);
 

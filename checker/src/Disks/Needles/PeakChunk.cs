@@ -15,7 +15,7 @@ internal readonly unsafe ref struct PeakChunk
     /// <summary>The required scratch buffer size in bytes.</summary>
     public const int Room = Size + (2 * Halo) + PeakFinder.Block;
 
-    /// <summary>How far the windows of a chunk reach beyond it, both sides together.</summary>
+    /// <summary>The total bytes by which sliding windows can extend past a chunk's two ends.</summary>
     private const int Halo = 2 * PeakFinder.LongestWindow;
 
     private readonly byte* _buffer;

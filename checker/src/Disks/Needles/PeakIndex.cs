@@ -105,7 +105,8 @@ internal sealed class PeakIndex : INeedleSearch
     }
 
     /// <summary>
-    /// Chooses a pattern's anchor: its largest byte or, if too many patterns share that hash, another window's maximum.
+    /// Chooses the position at which a pattern is hashed: its largest byte. If too many patterns share that hash, tries
+    /// the largest byte of each sliding window.
     /// </summary>
     private int Choose(ReadOnlySpan<byte> needle, int window)
     {

@@ -26,7 +26,8 @@ internal sealed class PeakSieve
     }
 
     /// <summary>
-    /// Adds a pattern by the hash of its anchor byte and the <see cref="PeakIndex.Side"/> bytes on each side.
+    /// Adds a search pattern to the filter by hashing its byte at <c>peak</c> and the <see cref="PeakIndex.Side"/>
+    /// bytes on each side.
     /// </summary>
     public unsafe void Add(ReadOnlySpan<byte> needle, int peak)
     {
@@ -71,7 +72,9 @@ internal sealed class PeakSieve
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe uint Holds(uint* words, uint bit) => (words[bit / WordBits] >> (int)bit) & 1;
 
-    /// <summary>Hashes the bytes around a peak to a bit index, which is equal for the reversed bytes.</summary>
+    /// <summary>
+    /// Hashes the bytes around a pattern's anchor byte to a bit index. Reversed bytes give the same index.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe uint Bit(byte* peak, int shift)
     {

@@ -38,8 +38,8 @@ internal static class RandomnessHeuristic
     }
 
     /// <summary>
-    /// Checks whether text switches between lowercase, uppercase and digits at a quarter of its positions or more.
-    /// Random text does so at half to two thirds.
+    /// Checks whether at least a quarter of adjacent characters differ in class: lowercase, uppercase or digit. In
+    /// random text, half to two thirds differ.
     /// </summary>
     private static bool IsRandomText(ReadOnlySpan<byte> text)
     {

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Needles;
 /// </summary>
 internal static class ShortestRun
 {
-    /// <summary>The number of distinct bytes from which compression cannot shorten a pattern's encoded form.</summary>
+    /// <summary>A pattern with at least this many distinct bytes is treated as incompressible.</summary>
     private const int ManyDifferent = 24;
 
     /// <summary>

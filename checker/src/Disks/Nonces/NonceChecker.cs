@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// Checks across all captures that no nonce is reused under a key (except in copies of a row), that each names a
-/// registered writer and epoch, and that nodes encrypt applied rows with their own nonces (K3, spec §14.0).
+/// Checks the nonces in all disk captures (K3, spec §14.0). No nonce may repeat under a key, except in copies of a row.
+/// Each must name a registered writer and epoch. Nodes must encrypt applied rows with their own nonces.
 /// </summary>
 /// <param name="most">The maximum number of nonces compared. Exceeding it makes the result inconclusive.</param>
 public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcurrentChecker
@@ -166,9 +166,9 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
     }
 
     /// <summary>
-    /// Checks whether a node may use a nonce epoch that it never registered. This is legal only for a storage key and
-    /// an epoch that its sidecar has reached: a replica encrypts rows before its registration commits (spec §5.6), and
-    /// a rotation or stop can prevent that commit.
+    /// Checks whether a node may use a nonce epoch that it never registered. This requires a storage key, and an epoch
+    /// that the node's sidecar has reached. Replicas encrypt rows before their registration commits (spec §5.6), and a
+    /// rotation or stop can prevent that commit.
     /// </summary>
     private static bool MaySealUnregistered((uint KeyId, ushort Node, ushort Epoch) writer, DiskKeys keys) =>
         keys.Ring.Find(writer.KeyId) is { Purpose: KeyPurpose.Storage } && keys.EpochOf(writer.Node, writer.KeyId) >= writer.Epoch;

@@ -157,8 +157,9 @@ internal sealed class NonceCollector(
             : use.Entry() is { } entry ? origins.WithOrigin(finding, entry) : finding;
 
     /// <summary>
-    /// Adds the client operations behind both uses of a nonce to the finding. The finding is dated by the disk capture,
-    /// unless both operations are known and the later one ran after the node's previous capture.
+    /// Adds the client operations behind both uses of a nonce to the finding. The finding gets the later operation's
+    /// time if that falls since the node's previous disk capture. Otherwise, or if an operation is unknown, it gets
+    /// this capture's time.
     /// </summary>
     private Finding TraceReuse(Finding finding, NonceUse before, NonceUse use)
     {

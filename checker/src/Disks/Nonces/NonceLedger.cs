@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 /// <param name="memoryBytes">The size of the pages that are kept in memory.</param>
 internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memoryBytes = 4 << 20) : IDisposable
 {
-    /// <summary>More nonces than this are not kept, which makes the verdict unknown.</summary>
+    /// <summary>The maximum number of nonces recorded. Exceeding it makes the verdict unknown.</summary>
     public const int MaximumNonces = 4_000_000;
 
     private const int SlotsPerPage = 32;

@@ -23,7 +23,7 @@ internal sealed class StoreNonces(DiskImage image, ushort? own, AuditNotes notes
             _uses.Add((row.Sequence, new Envelope(row.Body).KeyId, nonce, source.File.Path, row.Offset, PrintableKey.Of(row.UserKey.Span)));
     }
 
-    /// <summary>Reports foreign or decreasing nonces. Call after all rows are recorded.</summary>
+    /// <summary>Reports nonces that decrease or belong to another node. Call after all rows are recorded.</summary>
     public void Check()
     {
         if (_uses.Count == 0)

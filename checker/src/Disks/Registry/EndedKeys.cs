@@ -34,7 +34,9 @@ internal sealed class EndedKeys
     /// </summary>
     public bool Contains(string node, uint keyId) => _ended.Contains((node, keyId));
 
-    /// <summary>The index of a key's retirement, if a state includes that entry; otherwise null.</summary>
+    /// <summary>
+    /// Returns the Raft index that retired a key, or null if <c>state</c> does not include such an entry.
+    /// </summary>
     public ulong? FindRetirement(RegistryState state, uint keyId) =>
         _retiredAt.TryGetValue(keyId, out var index) && index <= state.Index ? index : null;
 

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
 /// <summary>
-/// Checks that the sidecars which the suite replaced or repaired had no nonce epoch below one already used. Such an
-/// epoch causes nonce reuse or a failed start, but later disk captures no longer show it.
+/// Checks sidecars as they were before the suite replaced or repaired them, since later disk captures lose that state.
+/// A nonce epoch below one already used causes nonce reuse or a failed start.
 /// </summary>
 internal static class KeptEpochs
 {

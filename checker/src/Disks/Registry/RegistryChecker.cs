@@ -74,8 +74,8 @@ public sealed class RegistryChecker : IChecker
     }
 
     /// <summary>
-    /// Lists committed writer registrations with their first index. Skips those that nodes may reject: before the key
-    /// exists, or in an entry that introduces it again.
+    /// Lists committed writer registrations with their first log index. Skips those that nodes may reject, because the
+    /// data key does not exist yet or is being created a second time.
     /// </summary>
     private static List<(ulong Index, Registration Writer)> Registered(
         RunRecord run, DiskKeys keys, KnownWriters writers)

@@ -18,8 +18,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     public HashSet<uint> AnnouncedKeys { get; init; } = [];
 
     /// <summary>
-    /// Whether the suite itself may have put a writer registration with the stale epoch 0 into the log, which the nodes
-    /// then refused.
+    /// Whether the log may hold a stale writer registration (epoch 0) that the suite sent and the nodes refused.
     /// </summary>
     public bool HasRefusedStaleCall { get; init; }
 
@@ -65,8 +64,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     }
 
     /// <summary>
-    /// Checks that in one node's registry epochs never decrease and rows vanish only with their key. At equal indexes
-    /// the store counts as later than a snapshot, since its applied index may lag.
+    /// Checks one node's writer registry over time: epochs must not decrease, and rows may vanish only with their key.
+    /// At equal indexes, the store counts as newer than a snapshot, since the store's recorded index may lag.
     /// </summary>
     public void JudgeOverTime(IEnumerable<RegistryState> states)
     {
@@ -111,7 +110,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     }
 
     /// <summary>
-    /// Reports registry rows that no log entry registers, if the log is complete since their key was introduced.
+    /// Reports writer registry rows that no Raft entry created. A row is checked only if the log is complete from the
+    /// entry that introduced its key.
     /// </summary>
     public void JudgeUnlogged(IEnumerable<RegistryState> states, KnownWriters writers, LoggedVersions log)
     {
@@ -174,8 +174,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         });
 
     /// <summary>
-    /// Checks that a node is finally registered under every key in use, and that its sidecar's epochs are not below the
-    /// registry's.
+    /// Checks that a node ends the run registered as a writer under every key in use. Its sidecar's epochs must not be
+    /// below the registered ones.
     /// </summary>
     /// <param name="hadTime">Whether the node had the time to register under its newest key.</param>
     /// <param name="hadTimeAgain">Whether it had time to register a new epoch. Defaults to <c>hadTime</c>.</param>

@@ -15,8 +15,8 @@ internal sealed record RegistryState(
     public bool IsSnapshot { get; init; }
 
     /// <summary>
-    /// Whether it may hold rows of entries above <see cref="Index"/>: a registration does not move a Pebble store's
-    /// applied index.
+    /// Whether the registry may include registrations logged after <see cref="Index"/>. Registrations do not advance a
+    /// Pebble store's applied index.
     /// </summary>
     public bool MayBeAhead { get; init; }
 

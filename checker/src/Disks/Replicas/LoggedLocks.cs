@@ -17,7 +17,10 @@ internal sealed class LoggedLocks(RunRecord run, DiskKeys keys, CommittedLog com
 {
     private ILookup<(string Key, ulong Start), ulong> Prepares => field ??= ReadPrepares();
 
-    /// <summary>Whether a committed PREPARE above one index and up to another writes this lock or intent.</summary>
+    /// <summary>
+    /// Checks whether a committed PREPARE with a log index in (<c>above</c>, <c>last</c>] writes this lock or intent
+    /// row.
+    /// </summary>
     public bool IsWrittenBetween(StoredRow row, ulong above, ulong last) =>
         !row.Header.IsTombstone
         && RowKey.Parse(row.UserKey.Span) is { Family: RowFamily.Lock or RowFamily.Intent, Rest: var key }

@@ -14,7 +14,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// <param name="whole">The nodes and captures of which the whole data folder was copied.</param>
 internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string Label)> whole, AuditNotes notes)
 {
-    /// <summary>The lock versions that the log may overwrite. If null, no version may change.</summary>
+    /// <summary>
+    /// The lock rows that log entries may overwrite at the same timestamp. If null, no stored version may change.
+    /// </summary>
     public LoggedLocks? Locks { get; init; }
 
     /// <summary>Decides whether undecoded log entries can explain a missing row.</summary>

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Compares two replica states in one merge pass. A row may be absent if it is below that side's retention watermark,
-/// or newer than the lagging side's last commit.
+/// Compares two replicas' rows in one merge pass. A replica may lack rows old enough for garbage collection, or newer
+/// than its last commit if it lags.
 /// </summary>
 internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing ring, Origins origins, AuditNotes notes)
 {

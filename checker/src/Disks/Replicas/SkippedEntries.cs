@@ -81,7 +81,8 @@ internal sealed class SkippedEntries(
     }
 
     /// <summary>
-    /// Checks whether an undecoded entry may have deleted a row. No replica at the same or a later index may have it.
+    /// Checks whether an undecoded Raft entry may have deleted a row. Returns false if a replica at the same or a later
+    /// index still has the row.
     /// </summary>
     private bool MayBeRemoved(ReplicaState state, LoggedRow row) =>
         HeldAt[row].All(index => index < state.Index) && claims.Explain(state, row.Name);
@@ -106,8 +107,8 @@ internal sealed class SkippedEntries(
         .OfType<LoggedRow>();
 
     /// <summary>
-    /// Checks whether Pebble's unflushed WALs hold writes but no applied Raft entry. This rules out a store that only
-    /// seems to lag because it was copied before the Raft log or its last writes were not flushed.
+    /// Checks whether Pebble's unflushed WALs hold writes but no applied Raft entry. If so, the store's lag is real:
+    /// neither an early copy nor unflushed writes explain it.
     /// </summary>
     private static bool IsIdleSinceReopening(DiskImage image)
     {

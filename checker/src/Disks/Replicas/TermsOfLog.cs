@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>The terms, votes and commits of older-term entries in one node's WAL.</summary>
+/// <summary>
+/// Summarizes one node's WAL by term: its votes, its first entries, and any commits of entries from older terms.
+/// </summary>
 internal sealed class TermsOfLog
 {
     private readonly WalLog _log;
@@ -34,7 +36,6 @@ internal sealed class TermsOfLog
     /// <summary>The candidate that the node voted for in each term.</summary>
     public Dictionary<ulong, ulong> Votes { get; } = [];
 
-    /// <summary>The first log entry of each term.</summary>
     public Dictionary<ulong, WalEntry> FirstEntries { get; } = [];
 
     /// <summary>

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Finds rows that no Raft entry wrote, even if all replicas have them. Requires a complete log from its beginning or
-/// from an earlier snapshot.
+/// Finds stored rows that no Raft entry wrote, even if all replicas have them. Needs every log entry since the log
+/// began or since an earlier snapshot.
 /// </summary>
 /// <param name="told">Key digests of the rows that <see cref="ReplicaDiff"/> already reported.</param>
 internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, AuditNotes notes)

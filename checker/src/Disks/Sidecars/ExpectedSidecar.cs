@@ -116,7 +116,9 @@ internal sealed class ExpectedSidecar
         bool IsWrongAt(List<ulong> cutovers, ulong cutover) => IsWrong(cutovers, cutover) && cutovers[0] <= applied;
     }
 
-    /// <summary>Whether an index lies above the last change of keys and within the logs.</summary>
+    /// <summary>
+    /// Checks whether a Raft index is after the last encryption entry, but not beyond the captured logs.
+    /// </summary>
     public bool IsAfterLastChange(ulong index) => _applied != 0 && index > _applied && index <= _held.Last;
 
     /// <summary>

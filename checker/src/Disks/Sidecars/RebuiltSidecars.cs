@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
 /// <summary>
-/// Checks that a sidecar rebuilt from the leader lists every key of the lost one, including old keys (spec §5.5). It
-/// uses the timeline, because a node that lacks a key may never recover for the final capture.
+/// Checks that a sidecar rebuilt from the leader lists the lost sidecar's keys, old ones included (spec §5.5). Reads
+/// both from the timeline, because a node missing a key may not recover before disks are captured.
 /// </summary>
 internal static class RebuiltSidecars
 {

@@ -26,7 +26,10 @@ internal static class SidecarAgreement
         ("keys", sidecar => string.Join(' ', sidecar.Keys.Keys)),
     ];
 
-    /// <summary>Checks that a sidecar reflects every phase reached, and has a key for each enabled envelope.</summary>
+    /// <summary>
+    /// Checks that a node's key file reflects each rollout phase reached, and has a key for each enabled kind of
+    /// encryption.
+    /// </summary>
     public static IEnumerable<Finding> WithPhases(FoundSidecar found, ImmutableArray<string> phases)
     {
         var sidecar = found.Sidecar;

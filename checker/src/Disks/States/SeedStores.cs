@@ -15,8 +15,8 @@ internal static class SeedStores
     private const string Workaround = "seed-store";
 
     /// <summary>
-    /// Checks whether a disk still has its seed store. Always false for the final capture, by which a snapshot must
-    /// have replaced it.
+    /// Checks whether a disk still holds the placeholder store that the suite gives a joining node. False for the final
+    /// capture, when a snapshot must have replaced that store.
     /// </summary>
     public static bool IsOn(DiskImage image, RunRecord run) =>
         image.Label != CaptureLabel.Final

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Finds the point in the history up to which a captured store must contain every acknowledged write. That point is the
-/// capture itself if all faults were healed and the store applied every proposal in a majority of the logs.
+/// Determines whether a captured store must contain every write acknowledged before its capture. This holds if all
+/// faults were healed, a majority's logs were captured, and the store applied every proposal in them.
 /// </summary>
 internal sealed class AcknowledgedPrefix(RunRecord run, DiskKeys? keys = null)
 {

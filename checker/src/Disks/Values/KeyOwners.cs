@@ -14,7 +14,9 @@ internal sealed class KeyOwners(RaftGroups groups, KeyRing ring, WrittenValues w
 {
     private Dictionary<string, HashSet<ulong?>>? _owners;
 
-    /// <summary>For each key, the newest timestamp in each group whose last stores have it.</summary>
+    /// <summary>
+    /// Maps each client key to the Raft groups that store it in the last disk capture, with its newest timestamp there.
+    /// </summary>
     private ILookup<string, (ulong? Group, ulong Newest)> AtEnd => field ??= FindAtEnd();
 
     public KeyLocation Locate(string key, RaftGroup group)

@@ -88,7 +88,10 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     /// <summary>Records which kinds of values could not be checked. Call after the last state.</summary>
     public void Close() => _parts.Report(notes);
 
-    /// <summary>Whether a state must hold a key that it lacks. A key that no group shows is inconclusive.</summary>
+    /// <summary>
+    /// Checks whether a missing key belongs to this Raft group and so must be present. Reports an inconclusive finding
+    /// if no group holds the key.
+    /// </summary>
     private bool MustHold(string key, KeyLocation location)
     {
         if (location == KeyLocation.Unknown && _nowhere.Add(key))

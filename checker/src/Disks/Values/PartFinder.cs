@@ -82,7 +82,7 @@ internal sealed class PartFinder
         return found;
     }
 
-    /// <summary>Records as not tested the kinds of values whose versions cannot be checked on disk.</summary>
+    /// <summary>Adds a "not tested" note for each kind of value whose versions cannot be checked on disk.</summary>
     public void Report(AuditNotes notes)
     {
         var unseen = _all.Where(value => value.Acknowledged is not null && !_seen.Contains(FamilyOf(value))).DistinctBy(FamilyOf).ToList();

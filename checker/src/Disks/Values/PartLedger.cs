@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Reconciles the collection elements in a store state with client writes: an acknowledged element appears in some
-/// version, a failed one in none, and none in two rows at once.
+/// Checks stored collection elements against client writes. An acknowledged element must appear in some version, and a
+/// failed one must not. No element may be in two rows at once.
 /// </summary>
 internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditNotes notes)
 {
@@ -33,8 +33,8 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
     }
 
     /// <summary>
-    /// Reports missing elements acknowledged before history index <c>horizon</c>. Skips workloads with no value in this
-    /// state.
+    /// Reports collection elements that were acknowledged before history index <c>horizon</c> but are missing. Skips
+    /// workloads that have no value in this store.
     /// </summary>
     public void Close(long horizon, RetainedWrites retained, Func<string, bool> isOwn)
     {

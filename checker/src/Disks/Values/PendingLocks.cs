@@ -5,14 +5,14 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// The keys that two-phase transactions have locked in one state of a store. A transaction is acknowledged once its
-/// primary key is committed, so the value of a locked key may be acknowledged and not be a version yet.
+/// The keys that two-phase transactions have locked in a store. A transaction is acknowledged once its primary key
+/// commits, so a locked key may still lack an acknowledged value.
 /// </summary>
 internal sealed class PendingLocks
 {
     private readonly Dictionary<UInt128, StoredRow> _newest = [];
 
-    /// <summary>The names of the locked strings.</summary>
+    /// <summary>The locked Redis string keys.</summary>
     public IEnumerable<string> Strings => Held.Select(StringKeyOf).OfType<string>();
 
     /// <summary>Whether a row of any collection is locked.</summary>

@@ -27,8 +27,8 @@ internal sealed class RetainedWrites(ReplicaState state)
     }
 
     /// <summary>
-    /// Checks whether a write must still be stored: nothing was collected, or it began after a write above the
-    /// retention watermark was acknowledged.
+    /// Checks whether a write must have survived garbage collection. True if nothing was collected. Otherwise the write
+    /// must have begun after some write above the retention watermark was acknowledged.
     /// </summary>
     public bool Includes(WrittenValue value) => !MayHaveDropped || value.Invoked > _firstNew;
 }

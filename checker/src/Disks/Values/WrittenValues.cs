@@ -161,8 +161,8 @@ internal sealed class WrittenValues
         .ToLookup(written => written.text, written => (Call?)written.call, StringComparer.Ordinal);
 
     /// <summary>
-    /// Picks the call that wrote a canary, preferring its recorded operation index, since a dequeue carries the same
-    /// value.
+    /// Picks the call that wrote a canary. Prefers the call whose index the canary records, since a dequeue can carry
+    /// the same value.
     /// </summary>
     private static Call? WriteOf(Canary canary, IEnumerable<Call?> calls) =>
         calls.FirstOrDefault(call => call!.Value.InvokeIndex == canary.Operation) ?? calls.FirstOrDefault();

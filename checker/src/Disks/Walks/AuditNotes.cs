@@ -180,7 +180,8 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     }
 
     /// <summary>
-    /// Returns the listed violations, adding the number of omitted ones to the weight of the last of their kind.
+    /// Returns the violations to report. The last one of each kind also carries, in its weight, the count of those
+    /// omitted.
     /// </summary>
     private List<Finding> WeighViolations()
     {

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>
-/// A capture during a fault was not made, or not whole (<see cref="RunNote.CaptureSkipped"/>,
+/// A disk capture during a fault was skipped, abandoned or incomplete (<see cref="RunNote.CaptureSkipped"/>,
 /// <see cref="RunNote.CaptureGivenUp"/>, <see cref="RunNote.CaptureIncomplete"/>).
 /// </summary>
 [EventType("capture-missed")]

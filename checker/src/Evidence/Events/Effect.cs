@@ -3,7 +3,6 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>The observable effects that show that a fault worked; see <see cref="EffectObserved"/>.</summary>
 public enum Effect
 {
-    /// <summary>An admin call got a reply.</summary>
     CallAnswered,
 
     /// <summary>The caller of an admin call gave up before the reply.</summary>
@@ -33,7 +32,6 @@ public enum Effect
     /// <summary>Different nodes led the Raft groups.</summary>
     LeadersApart,
 
-    /// <summary>A range of keys was split.</summary>
     RangeSplit,
 
     /// <summary>A node was restarted on a different build, as an upgrade or rollback.</summary>
@@ -54,7 +52,9 @@ public enum Effect
     /// <summary>The key service denied a node's request, or stayed down for longer than a client retries.</summary>
     KeyServiceFailed,
 
-    /// <summary>The leader took a snapshot while a connected follower still waited for the one before.</summary>
+    /// <summary>
+    /// The leader took a new snapshot while a connected follower was still waiting for the previous snapshot.
+    /// </summary>
     SnapshotOvertaken,
 
     /// <summary>A leadership transfer failed, or left two nodes that claimed to lead.</summary>

@@ -10,7 +10,7 @@ public sealed record FaultBegan(string Step) : EventData
     /// <summary>What the fault does. Null in old timelines.</summary>
     public FaultActions? Actions { get; init; }
 
-    /// <summary>The part of the disk to which writes fail, unless that is all or none of it.</summary>
+    /// <summary>The part of the disk to which writes fail. Null if writes fail everywhere or nowhere.</summary>
     public Place? FailingPlace { get; init; }
 
     public override string Describe() => Step;

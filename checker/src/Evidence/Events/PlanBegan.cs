@@ -16,7 +16,6 @@ public sealed record PlanBegan(
     /// <summary>The kind of the events that concern the plan as a whole.</summary>
     public const string Kind = "plan";
 
-    /// <summary>Returns a run's plan event, or null if its version recorded none.</summary>
     public static PlanBegan? Find(RunRecord run) =>
         run.Timeline.Where(happened => happened.Kind == Kind).Select(happened => happened.Data).OfType<PlanBegan>()
             .FirstOrDefault();

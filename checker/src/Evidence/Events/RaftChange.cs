@@ -6,7 +6,6 @@ public enum RaftChange
     /// <summary>The node led when the plan began.</summary>
     LeaderFound,
 
-    /// <summary>No node leads any more.</summary>
     LeaderLost,
 
     LeaderElected,

@@ -10,7 +10,7 @@ public sealed record ReplicaObserved(ulong Applied, ulong Committed, ulong Snaps
 {
     public const string Name = "replica";
 
-    /// <summary>Its Raft group, counted from 1; null if there is only one.</summary>
+    /// <summary>The replica's Raft group, counted from 1; null if there is only one.</summary>
     public int? Group { get; init; }
 
     /// <summary>

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What a run tested, and with which suite (<see cref="RunNote.Node"/>).</summary>
+/// <summary>Records the node build and suite version of a run (<see cref="RunNote.Node"/>).</summary>
 /// <param name="Driver"><c>process</c> or <c>docker</c>.</param>
 /// <param name="Node">The absolute path of the binary, or the name of the image.</param>
 [EventType("subject")]
@@ -21,7 +21,6 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The binary or image that the nodes were upgraded from, if any.</summary>
     public string? Previous { get; init; }
 
-    /// <summary>The commit of the node, if it is known.</summary>
     public string? Commit { get; init; }
 
     /// <summary>The arguments added to the suite's own flags on every node's command line.</summary>
@@ -39,7 +38,7 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The first value of <c>--known-issues</c> that the run was given, if any.</summary>
     public string? KnownIssues { get; init; }
 
-    /// <summary>The further values of <c>--known-issues</c>.</summary>
+    /// <summary>The values of <c>--known-issues</c> after the first.</summary>
     public ImmutableArray<string> MoreKnownIssues { get; init; } = [];
 
     /// <summary>The values of <c>--drop-known</c>.</summary>

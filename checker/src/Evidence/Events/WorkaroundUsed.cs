@@ -15,7 +15,9 @@ public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
     /// <summary>The <c>raft_applied_index</c> that the suite wrote into the node's sidecar.</summary>
     public ulong? SidecarIndex { get; init; }
 
-    /// <summary>The keys under which the suite registered writers. The cluster need not have them.</summary>
+    /// <summary>
+    /// The data key ids under which the suite registered writers. These keys may not exist in the cluster.
+    /// </summary>
     public ImmutableArray<uint> Keys { get; init; } = [];
 
     /// <summary>How many forwarded writes were acknowledged.</summary>

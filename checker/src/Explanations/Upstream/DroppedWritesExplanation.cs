@@ -22,8 +22,8 @@ public sealed record DroppedWritesExplanation : IssueExplanation
             + "and shared-identity");
 
     /// <summary>
-    /// Matches a row with the wrong value, which results when a write is skipped for sharing another's timestamp.
-    /// Missing rows have no offset and do not match.
+    /// Matches a finding that a stored row has the wrong value, as when a write is skipped for sharing another's
+    /// timestamp. Findings about missing rows do not match.
     /// </summary>
     internal override bool MayExcuse(Finding finding) =>
         finding is { Kind: "log-not-applied", Offset: not null } && Because.Contains(DropReason.SameTimestamp);

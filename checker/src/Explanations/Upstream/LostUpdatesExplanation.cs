@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Explanations.Writes;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Explains the writes that a transaction overwrote or failed to read because their commit landed below its snapshot.
+/// Explains lost updates caused by a commit that was applied after a transaction's read, but with an earlier timestamp.
 /// The Raft log and the stores must prove each one.
 /// </summary>
 public sealed record LostUpdatesExplanation : IssueExplanation

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Explanations.Steps;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A known-issue rule for requests that committed despite missing a concurrent write. The Raft log must show both, and
-/// why no conflict was detected.
+/// A known-issue rule for requests that committed without seeing a concurrent write. The Raft log must show the
+/// request, the write and why no conflict was detected.
 /// </summary>
 internal sealed record MissedWritesExplanation : IssueExplanation
 {

@@ -23,8 +23,8 @@ internal sealed partial class NodeWithoutKeys(
     private readonly long? _firstLedAt = evidence.Leadership.FindFirstLead(node, window.Begin, window.Until);
 
     /// <summary>
-    /// The start of the node's last fault before the trigger. Writes since then are in the backlog that it applies
-    /// without keys.
+    /// When the node's last fault began, before the known bug was triggered. The node applies all later writes without
+    /// the keys.
     /// </summary>
     private readonly long _absentSince = Period.Faults(evidence.Run.Timeline)
         .LastOrDefault(fault => fault.Begin <= window.End && fault.Nodes.Contains(node))?.Begin ?? long.MinValue;
@@ -34,7 +34,8 @@ internal sealed partial class NodeWithoutKeys(
     public bool CannotServeAtEnd => window.Until == long.MaxValue;
 
     /// <summary>
-    /// Determines which key changes a node lacked after the trigger. Returns null if the evidence shows none.
+    /// Finds the encryption key changes that a node missed after a known bug was triggered. Returns null if the
+    /// evidence shows none.
     /// </summary>
     public static NodeWithoutKeys? Find(RunEvidence evidence, string node, TriggerWindow trigger)
     {
@@ -69,8 +70,8 @@ internal sealed partial class NodeWithoutKeys(
     }
 
     /// <summary>
-    /// Checks whether a halt follows from the missing keys: this node could not apply an entry, or another rejected its
-    /// cleartext proposal.
+    /// Checks whether this node's missing keys explain a halt. Either this node could not apply an entry, or another
+    /// node rejected this node's cleartext proposal.
     /// </summary>
     public bool ExplainsStop(Finding stop) => stop.Frames.IsEmpty && (stop.Node == node
         ? window.Covers(evidence.TimeOf(stop)) && IsAboutKeys(stop) && !DecryptionFailures.IsCorruption(stop.Variant!)
@@ -119,8 +120,8 @@ internal sealed partial class NodeWithoutKeys(
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");
 
     /// <summary>
-    /// Returns the key changes missing from a captured sidecar. Returns none if all of them began after the triggering
-    /// event ended, since that is a different bug.
+    /// Returns the key changes missing from a captured sidecar. Returns none if they all began after the known bug's
+    /// trigger ended, which points to another bug.
     /// </summary>
     private static MissedChanges Inspect(RunEvidence evidence, DiskImage image, TriggerWindow window)
     {

@@ -14,7 +14,10 @@ internal sealed record OrphanedLock(string Key, long Begin, long End)
     /// <summary>The maximum age, in nanoseconds, of a lock that is considered orphaned by a leader change.</summary>
     private const long CommitTime = 5_000_000_000;
 
-    /// <summary>The locks that were taken just before a change of leader, until the log resolves each.</summary>
+    /// <summary>
+    /// Finds the transaction locks in the Raft log that were taken just before a leader change, and how long each was
+    /// held.
+    /// </summary>
     public static List<OrphanedLock> FindInReplay(RunRecord run, LoggedWrites log)
     {
         var changes = run.Timeline.Where(Leadership.IsChange).Select(change => change.Time).ToList();

@@ -14,8 +14,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A known-issue rule for a node that reapplies the bootstrap entry after a restart, resetting its nonce epochs. It
-/// covers epoch 0 and the next start's refusal, but never a reused nonce.
+/// A known-issue rule for a node that reapplies the key bootstrap after a restart. It explains nonce epochs reset to 0
+/// and the resulting refusal to start, but not a reused nonce.
 /// </summary>
 internal sealed record ReplayedBootstrapExplanation : IssueExplanation
 {
@@ -91,7 +91,10 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
         return (index, ids);
     }
 
-    /// <summary>The epoch in the sidecar that a finding is about: a captured one, or one in the timeline.</summary>
+    /// <summary>
+    /// Returns a data key's nonce epoch in the sidecar that a finding concerns, read from a disk capture or the
+    /// timeline.
+    /// </summary>
     private static long? EpochOf(RunRecord run, Finding finding, uint key)
     {
         if (run.Disks.FirstOrDefault(image => (image.Node, image.Label) == (finding.Node, finding.Capture)) is { } disk)

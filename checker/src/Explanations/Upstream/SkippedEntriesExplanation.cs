@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Explains the entries that one replica lacks because they were committed but not yet applied when it started. Its own
-/// log must name that backlog, and another replica must hold their rows.
+/// A known-issue rule for a replica that skipped Raft entries which were committed but unapplied when it started. The
+/// replica's log output must show that backlog. Another replica must hold the entries' rows.
 /// </summary>
 public sealed record SkippedEntriesExplanation : IssueExplanation
 {
@@ -21,8 +21,8 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
     private const long PollingDelay = 500_000_000;
 
     /// <summary>
-    /// The trigger for a route catalog change. If set, the rule covers entries that a follower rejects for naming a
-    /// catalog version it has not yet loaded, instead of startup backlogs.
+    /// The trigger for a route catalog change. If set, the rule covers entries that a follower rejected for an unloaded
+    /// catalog version. Otherwise it covers entries skipped at startup.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IssueTrigger? NewRoutes { get; init; }
@@ -74,8 +74,8 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// Finds which of the requests at risk each node really skipped, and attributes the consequences to the known
-    /// issue. Returns the length of <c>exposed</c>.
+    /// Determines which of the <c>exposed</c> requests each node really skipped, and attributes the consequences to the
+    /// known issue. Returns the length of <c>exposed</c>.
     /// </summary>
     private static int Explain(
         ExplanationContext context, Corrections corrections, List<(string Node, List<LoggedRequest> Requests)> exposed)
@@ -137,7 +137,8 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// Returns the requests that left no row in a node's final store, or in any of its states past their index.
+    /// Returns the requests that a node skipped. Their rows are missing from its final store, or from a captured state
+    /// that had reached their Raft index.
     /// </summary>
     private static List<LoggedRequest> FindSkipped(
         ExplanationContext context, LogReplay replay, string node, List<LoggedRequest> exposed)

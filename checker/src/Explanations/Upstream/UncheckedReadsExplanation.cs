@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Explanations.Steps;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Explains the write skew of Redis scripts. The log must show that a key which a script read, and its entry does not
-/// list, changed between its snapshot and that entry.
+/// Attributes write skew in Redis scripts to a known issue. The script must have read a key that its Raft entry does
+/// not list. The log must show that this key changed between the script's snapshot and its entry.
 /// </summary>
 internal sealed record UncheckedReadsExplanation : IssueExplanation
 {

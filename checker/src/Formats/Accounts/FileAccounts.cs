@@ -13,7 +13,9 @@ internal static class FileAccounts
 {
     private const string SqliteIndexSuffix = "-shm";
 
-    /// <summary>Returns the explained byte ranges of a file, which are empty if its format is unknown.</summary>
+    /// <summary>
+    /// Returns the byte ranges of a file that its format accounts for. There are none if the format is unknown.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static FileAccount Of(DiskImage image, DiskFile file)
@@ -57,7 +59,8 @@ internal static class FileAccounts
     }
 
     /// <summary>
-    /// Accounts for a snapshot up to its last complete row. If it is truncated, the remainder counts as residue.
+    /// Marks a snapshot's bytes as parsed; if it is damaged, only up to its last complete row. The rest of a truncated
+    /// snapshot is marked as leftovers.
     /// </summary>
     private static void OfSnapshot(DiskFile file, FileAccount account)
     {

@@ -3,11 +3,11 @@ using Elastickv.Jepsen.Checker.Formats.Pebble;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>Finds the explained byte ranges of Pebble WALs, manifests and SSTables.</summary>
+/// <summary>Classifies the byte ranges of Pebble WALs, manifests and SSTables as parsed data or leftovers.</summary>
 internal static class PebbleAccount
 {
     /// <summary>
-    /// Accounts for a log's chunks, and for the remains of an older log after them if the file was recycled.
+    /// Marks a Pebble log's chunks as parsed. In a recycled file, marks the older log's remains as leftovers.
     /// </summary>
     public static void AddLog(DiskFile file, FileAccount account)
     {
@@ -20,8 +20,8 @@ internal static class PebbleAccount
     }
 
     /// <summary>
-    /// Accounts for all of an undamaged SSTable, whose blocks are contiguous, or for the readable parts of a damaged
-    /// one.
+    /// Marks an SSTable's bytes as parsed. That covers all of an undamaged table, whose blocks are contiguous, but only
+    /// the readable parts of a damaged one.
     /// </summary>
     public static void AddTable(DiskFile file, FileAccount account)
     {

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
 /// <summary>
-/// Finds the explained byte ranges of a key sidecar file, excluding JSON fields that spec §4.2 does not define.
+/// Marks the bytes of a key sidecar file as parsed, except for JSON fields that spec §4.2 does not define.
 /// </summary>
 internal static class SidecarAccount
 {

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Formats.Sqlite;
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
 /// <summary>
-/// Finds the explained byte ranges of SQLite files. Deleted and moved rows remain in free pages and free space until
-/// overwritten (SQLite file format §1.5, §1.6).
+/// Classifies the byte ranges of SQLite files as parsed data or leftovers. Deleted and moved rows remain in free pages
+/// and free space until overwritten (SQLite file format §1.5, §1.6).
 /// </summary>
 internal static class SqliteAccount
 {
@@ -32,7 +32,7 @@ internal static class SqliteAccount
             account.Residue.Add(pages.Offset(number), pages.Offset(number + 1));
     }
 
-    /// <summary>Accounts for a SQLite WAL or its shared-memory index.</summary>
+    /// <summary>Marks the byte ranges of a SQLite WAL or its shared-memory index as parsed data or leftovers.</summary>
     public static void AddWalOrIndex(DiskFile file, bool isIndex, FileAccount account)
     {
         using var opened = new RandomAccessFile(file);

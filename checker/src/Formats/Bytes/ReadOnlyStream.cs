@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>The base class for forward-only, read-only streams.</summary>
 internal abstract class ReadOnlyStream : Stream
 {
     public override bool CanRead => true;

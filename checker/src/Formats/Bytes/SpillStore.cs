@@ -8,7 +8,6 @@ internal sealed class SpillStore : IDisposable
     private Stream _bytes = new MemoryStream();
     private long _first;
 
-    /// <summary>The number of unconsumed bytes.</summary>
     public long Length => _bytes.Length - _first;
 
     public void Add(ReadOnlySpan<byte> bytes)

@@ -16,7 +16,8 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 public static class DiskEdits
 {
     /// <summary>
-    /// The encrypted versions in the store whose keys begin with a prefix, and which can be edited in place.
+    /// Finds the encrypted row versions under a key prefix whose bytes appear verbatim in a store file, so can be
+    /// edited in place.
     /// </summary>
     public static IEnumerable<StoredRow> FindRows(DiskImage image, byte[] prefix) =>
         from source in RowSources.Of(image)

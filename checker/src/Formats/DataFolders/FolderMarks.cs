@@ -13,6 +13,5 @@ internal static class FolderMarks
     /// <summary>Checks whether an image has a marker file, which indicates a whole data folder.</summary>
     public static bool HasAny(DiskImage image) => image.Files.Any(file => Names.Contains(file.Name));
 
-    /// <summary>Returns the names of the marker files that an image lacks.</summary>
     public static IEnumerable<string> Missing(DiskImage image) => Names.Where(name => !image.Files.Any(file => file.Name == name));
 }

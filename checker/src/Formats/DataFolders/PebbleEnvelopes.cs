@@ -14,7 +14,8 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 public static class PebbleEnvelopes
 {
     /// <summary>
-    /// The distance in bytes, beyond a row's own length, that is searched from the start of its record or block.
+    /// How far to search for a row's GCM tag from the start of its record or block: this many bytes plus the row's
+    /// length.
     /// </summary>
     private const int SearchDistance = 1 << 20;
 

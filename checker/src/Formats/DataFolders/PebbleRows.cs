@@ -45,8 +45,8 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
     }
 
     /// <summary>
-    /// Returns each recorded Raft applied index with the first Pebble sequence number written together with it or
-    /// later. In a WAL, this is the first number of the same batch.
+    /// Lists the Raft applied indexes in the file, each with the Pebble sequence number from which it holds. In a WAL,
+    /// that is the first number of its batch.
     /// </summary>
     public IEnumerable<(ulong Sequence, ulong Index)> Applied()
     {
@@ -65,7 +65,6 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
         }
     }
 
-    /// <summary>Converts a Pebble set operation to a row.</summary>
     public static StoredRow RowOf(PebbleOperation operation) => new(operation.Key, operation.Value, operation.Offset) { Sequence = operation.Sequence };
 
     private IEnumerable<PebbleOperation> FromTable()

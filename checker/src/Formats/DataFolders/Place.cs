@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// <summary>The categories of on-disk location that the encryption rollout's guarantees distinguish.</summary>
 public enum Place
 {
-    /// <summary>Segments of the Raft log (<c>wal/</c>).</summary>
+    /// <summary>The Raft log's segment files (<c>wal/</c>).</summary>
     RaftLog,
 
     /// <summary>The store (<c>fsm.db/</c>).</summary>
@@ -15,7 +15,6 @@ public enum Place
     /// <summary>The directory of the sidecar.</summary>
     Sidecar,
 
-    /// <summary>The node process's log output.</summary>
     NodeLog,
 
     /// <summary>A core or heap dump of a process.</summary>

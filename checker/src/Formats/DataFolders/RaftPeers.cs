@@ -18,7 +18,10 @@ internal static class RaftPeers
     private const uint SeedVersion = 3;
     private const int MaximumLength = 1 << 20;
 
-    /// <summary>The most trailing bytes allowed in a newer file version that a project's inventory declares.</summary>
+    /// <summary>
+    /// The maximum number of unparsed bytes after the member lists. Applies only to newer file versions declared in the
+    /// format inventory.
+    /// </summary>
     private const int MaxTrailingBytes = 256;
 
     /// <summary>Returns the members' raft ids, or none if the image has no readable member list.</summary>

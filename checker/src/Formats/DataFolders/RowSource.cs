@@ -18,7 +18,6 @@ internal abstract class RowSource(DiskImage image, DiskFile file)
     /// <summary>The Raft index in a snapshot's file name; null for a store, which records it in a row.</summary>
     public virtual ulong? Index => null;
 
-    /// <summary>Enumerates the readable rows.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="InvalidDataException">The file is not in the expected format.</exception>
     public abstract IEnumerable<StoredRow> Read();

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>The rows of an FSM snapshot.</summary>
 internal sealed class SnapshotRows(DiskImage image, DiskFile file) : RowSource(image, file)
 {
     private readonly SnapshotFile _snapshot = new(file);

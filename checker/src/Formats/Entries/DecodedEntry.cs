@@ -22,14 +22,19 @@ internal struct DecodedEntry
     /// <summary>The successfully decoded requests, which reference the payload's memory.</summary>
     public readonly IReadOnlyList<DecodedRequest> Requests => _requests ?? [];
 
-    /// <summary>The first tag, operation, phase or version that the inventory lacks.</summary>
+    /// <summary>
+    /// The log entry's first tag, operation, phase or version that the format inventory does not list.
+    /// </summary>
     public Unlisted? Unlisted { get; private set; }
 
-    /// <summary>The first field that the inventory lacks. It was skipped, as protobuf readers do.</summary>
+    /// <summary>
+    /// The log entry's first protobuf field that the format inventory does not list. The decoder skipped it.
+    /// </summary>
     public Unlisted? SkippedField { get; private set; }
 
     /// <summary>
-    /// The user's format inventory entry for a part that was not decoded. One that declares row writes is preferred.
+    /// The user's declaration of the format of an undecoded part of this log entry. If several apply, one that declares
+    /// row writes is preferred.
     /// </summary>
     public InventoryLine? Claim { get; private set; }
 

@@ -106,7 +106,9 @@ internal sealed class CompactedArchive(DiskFile? archive)
         }
     }
 
-    /// <summary>The file is deleted at once and held open, so that even a killed process leaves nothing behind.</summary>
+    /// <summary>
+    /// Creates a temporary file and unlinks it while open, so that even a killed process leaves nothing behind.
+    /// </summary>
     private static SafeFileHandle CreateTemporaryFile()
     {
         var path = Path.GetTempFileName();

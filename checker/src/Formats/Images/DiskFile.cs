@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// <param name="Open">Opens it for reading from its beginning.</param>
 public sealed record DiskFile(string Path, long Length, Func<Stream> Open)
 {
-    /// <summary>Creates an in-memory file.</summary>
     internal static DiskFile Of(string path, byte[] content) => new(
         path, content.Length, () => new MemoryStream(content, 0, content.Length, writable: false, publiclyVisible: true));
 

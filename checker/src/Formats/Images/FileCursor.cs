@@ -23,7 +23,6 @@ internal sealed class FileCursor : IDisposable
 
     public long Position { get; private set; }
 
-    /// <summary>The number of unread bytes.</summary>
     public long Left => _length - Position;
 
     /// <summary>

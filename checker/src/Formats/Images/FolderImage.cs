@@ -3,7 +3,10 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// <summary>Builds disk images from a live node's directories or a copy of them.</summary>
 public static class FolderImage
 {
-    /// <summary>Every regular file below <paramref name="folder"/>. Symbolic links are not followed, but listed.</summary>
+    /// <summary>
+    /// Creates a disk image of the regular files below <paramref name="folder"/>. Symbolic links are listed but not
+    /// followed.
+    /// </summary>
     /// <exception cref="IOException">The folder itself cannot be listed.</exception>
     public static DiskImage Read(string node, string label, string folder)
     {

@@ -9,7 +9,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// </summary>
 public sealed class TarImage : IDisposable
 {
-    /// <summary>The largest number of files accepted in one archive.</summary>
     public const int MaximumFiles = 1_000_000;
 
     private const int PageSize = 4096;

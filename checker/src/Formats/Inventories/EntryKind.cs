@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 /// <summary>The payload type that a Raft log entry's tag byte indicates.</summary>
 internal enum EntryKind
 {
-    /// <summary>The inventory lacks the tag.</summary>
+    /// <summary>The entry's tag byte is not in the format inventory.</summary>
     Unlisted,
 
     /// <summary>A payload that is not decoded. Its inventory entry lists the rows that it may write.</summary>

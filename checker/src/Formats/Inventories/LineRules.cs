@@ -4,10 +4,13 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>Validates a project's inventory entries, which may never disable a check on a built-in format.</summary>
+/// <summary>
+/// Validates the entries in which a project declares its own data formats, flags and calls. An entry must not disable a
+/// check on a built-in format.
+/// </summary>
 internal static partial class LineRules
 {
-    /// <summary>The allowed combinations of topic, <c>is</c> value and additional field.</summary>
+    /// <summary>The combinations of fields that an inventory entry may have.</summary>
     public static IReadOnlyList<(Topic Topic, string? Is, string? Field)> Forms { get; } =
     [
         (Topic.Row, null, "like"),

@@ -3,14 +3,17 @@ namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 /// <summary>Sums the sizes of rows or files matching one format inventory entry, per disk and Raft group.</summary>
 internal sealed class MetadataSize
 {
-    /// <summary>The most rows or files for which an inventory entry is suggested. More indicate client data.</summary>
+    /// <summary>
+    /// The most unrecognized rows or files that the suite suggests declaring as metadata. A larger number indicates
+    /// client data.
+    /// </summary>
     private const int MaxOfferedItems = 8;
 
     private readonly Dictionary<(string Node, string Label, ulong? Group), (Dictionary<string, long> Items, long Sum)>
         _disks = [];
 
     /// <summary>
-    /// Adds an item and returns the disk's total bytes. Overwritten items count once, at their largest.
+    /// Counts a row or file and returns the disk's total bytes. An overwritten one counts once, at its largest size.
     /// </summary>
     public long Add((string Node, string Label, ulong? Group) disk, string name, long bytes)
     {
@@ -23,7 +26,9 @@ internal sealed class MetadataSize
         return sum + growth;
     }
 
-    /// <summary>Describes the unlisted items, suggesting an inventory entry only if they are few and small.</summary>
+    /// <summary>
+    /// Describes unrecognized rows or files, and suggests declaring them as metadata if they are few and small.
+    /// </summary>
     public Unlisted Describe(string what, InventoryLine line) =>
         _disks.Values.All(disk => disk.Items.Count <= MaxOfferedItems)
         && line.WithRoomFor(_disks.Values.Select(disk => disk.Sum).DefaultIfEmpty().Max()) is { } limited

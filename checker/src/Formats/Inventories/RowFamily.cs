@@ -43,7 +43,9 @@ internal enum RowFamily
     /// <summary>A marker that a list position has been popped.</summary>
     Claim,
 
-    /// <summary>When an SQS message becomes visible. Each receive or deletion removes the current one.</summary>
+    /// <summary>
+    /// A row that records when an SQS message becomes visible. Receiving or deleting the message removes the row.
+    /// </summary>
     Visibility,
     Deduplication,
     RedisString,

@@ -12,7 +12,7 @@ internal sealed record RowLayout(
 
     public const string S3 = "s3", Sqs = "sqs", DynamoDb = "dynamodb";
 
-    /// <summary>The reference node's streams, whose entries are not protobuf messages.</summary>
+    /// <summary>The row type of the reference node's Redis streams, whose entries are not protobuf messages.</summary>
     public const string PlainStream = "plain-stream";
 
     public byte[] Bytes { get; } = Encoding.Latin1.GetBytes(Prefix);
@@ -28,8 +28,8 @@ internal sealed record RowLayout(
     public static bool IsInWord(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
 
     /// <summary>
-    /// Checks whether a key belongs to this layout. The prefix must end at a word boundary, and a header's prefix does
-    /// not match longer nested prefixes.
+    /// Checks whether a row key starts with this layout's prefix, ending at a word boundary. A header layout excludes
+    /// rows whose own prefix merely extends the header's.
     /// </summary>
     public bool Covers(ReadOnlySpan<byte> key)
     {

@@ -25,7 +25,6 @@ internal sealed class LogFile(DiskFile file)
     private uint? _logNumber;
     private bool _begun;
 
-    /// <summary>The offsets and reasons of unreadable parts.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
 
     /// <summary>The byte ranges of the valid chunks read so far.</summary>

@@ -12,8 +12,7 @@ internal sealed class ValueBlocks
     private const int MaximumWidth = sizeof(ulong);
 
     /// <summary>
-    /// The average number of times that each value block may be decompressed, which bounds the cost of scattered
-    /// handles.
+    /// Limits total decompressions to this many per value block, so that reading values out of order stays cheap.
     /// </summary>
     private const int MaximumJumpsPerBlock = 64;
 
@@ -26,10 +25,9 @@ internal sealed class ValueBlocks
 
     public BlockHandle Index { get; }
 
-    /// <summary>The locations of the value blocks, by block number.</summary>
     public IReadOnlyList<BlockHandle> Handles => _handles;
 
-    /// <summary>Reads the index; null when it is malformed.</summary>
+    /// <summary>Parses an SSTable's index of value blocks; returns null if it is malformed.</summary>
     /// <param name="entry">The metaindex entry: the index's handle and the widths of its three columns.</param>
     /// <param name="read">Reads a block, or notes why it cannot.</param>
     public static ValueBlocks? Read(ReadOnlySpan<byte> entry, long fileLength, Func<BlockHandle, string, TableBlock?> read)

@@ -2,7 +2,6 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>Formats binary row keys for reports.</summary>
 internal static class PrintableKey
 {
     private const int MaximumLength = 200;

@@ -12,7 +12,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort FirstSeen, ushort LastSeen)
 {
-    /// <summary>The row's byte offset in its file.</summary>
     public long Offset { get; init; }
 
     /// <summary>The row key in printable form.</summary>

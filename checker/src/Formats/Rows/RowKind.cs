@@ -2,7 +2,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>The categories of raw row in the store.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum RowKind
 {

@@ -13,15 +13,15 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
     private readonly List<RowLayout> _candidates = Inventory.Shipped.Layouts.FindAll(
         layout => layout.HasVersions && layout.Type != RowLayout.PlainStream);
 
-    /// <summary>The size of the rows, if they have no versions.</summary>
+    /// <summary>The size of the sampled rows. Used only for metadata rows, which have no MVCC versions.</summary>
     public MetadataSize Size { get; } = new();
 
-    /// <summary>The fragments of the sampled row keys that could be client keys in a history.</summary>
+    /// <summary>The parts of the sampled row keys that may be key names chosen by clients.</summary>
     public HashSet<string> Names { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Returns a key's known prefix, or guesses one: up to the second <c>|</c>, or further while it matches the start
-    /// of a known prefix.
+    /// Returns a row key's prefix from the format inventory, or guesses it. A guess usually ends at the second
+    /// <c>|</c>, but continues while a known prefix starts with it.
     /// </summary>
     public static string FindPrefix(string key)
     {
@@ -79,8 +79,8 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
     }
 
     /// <summary>
-    /// Suggests an inventory entry for the prefix. It counts as a rename if its rows fit an unused layout with a
-    /// similar name.
+    /// Suggests a format inventory entry for an unknown row key prefix. Suggests a rename if the rows fit an unused
+    /// layout with a similar name.
     /// </summary>
     /// <param name="used">The listed prefixes that have live rows.</param>
     public Unlisted Describe(HashSet<string> used)

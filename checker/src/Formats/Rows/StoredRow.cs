@@ -50,7 +50,7 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     internal bool HasTimestamp => Key.Length >= TimestampSize && Key.Span[^TimestampSize] >= FirstOfTimestamp;
 
     /// <summary>
-    /// Whether the row belongs to the route catalog. A node that starts without one writes it locally, outside the Raft
+    /// Whether the row belongs to the route catalog. A node that starts without a catalog writes one outside the Raft
     /// log, at its store's next version.
     /// </summary>
     internal bool IsRouteCatalog => Layout?.Family == RowFamily.Routes;

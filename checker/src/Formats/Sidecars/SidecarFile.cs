@@ -10,7 +10,7 @@ public static class SidecarFile
 {
     private const string Folder = "encryption";
 
-    /// <summary>The sidecar; null if there is none, or <see cref="Candidates"/> shows several.</summary>
+    /// <summary>Returns the disk's sidecar file, or null unless <see cref="Candidates"/> finds exactly one.</summary>
     public static DiskFile? Of(DiskImage image) => Candidates(image) is [var only] ? only : null;
 
     /// <summary>The files that are equally likely to be the sidecar.</summary>

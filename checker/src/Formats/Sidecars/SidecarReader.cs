@@ -52,7 +52,6 @@ public static class SidecarReader
         }
     }
 
-    /// <summary>Checks whether a sidecar declares a version newer than any supported one.</summary>
     public static bool IsOfLaterVersion(DiskFile file) => FindLaterVersion(file) is not null;
 
     internal static int? FindLaterVersion(DiskFile file)

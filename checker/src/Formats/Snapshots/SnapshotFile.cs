@@ -84,7 +84,7 @@ public sealed class SnapshotFile(DiskFile file)
         return opened.TryRead(opened.Length - sizeof(uint), sizeof(uint), out var footer) ? BinaryPrimitives.ReadUInt32BigEndian(footer) : null;
     }
 
-    /// <summary>The rows in the order of the file, as far as they can be read.</summary>
+    /// <summary>The readable rows, in file order.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public IEnumerable<StoredRow> Rows()
     {

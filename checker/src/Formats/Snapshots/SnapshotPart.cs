@@ -11,6 +11,5 @@ internal abstract class SnapshotPart
     /// <summary>The reason why reading the rows failed, or null. Valid after they are enumerated.</summary>
     public string? Damage { get; protected set; }
 
-    /// <summary>Enumerates the readable rows.</summary>
     public abstract IEnumerable<StoredRow> Rows(SnapshotCursor cursor);
 }

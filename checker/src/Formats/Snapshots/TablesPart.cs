@@ -41,7 +41,7 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
             Damage = $"there is extra data after its last table, at offset {cursor.Position}";
     }
 
-    /// <summary>The tables inside a snapshot, each with where it begins; none if it holds no tables.</summary>
+    /// <summary>Returns the SSTables embedded in a snapshot file, with their byte offsets.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static IEnumerable<(long Start, DiskFile Table)> Of(DiskFile file, bool includeTruncated = false)
     {

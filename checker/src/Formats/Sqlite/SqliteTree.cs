@@ -27,7 +27,6 @@ internal sealed class SqliteTree(SqlitePages pages)
     /// <summary>The numbers of the overflow pages read so far.</summary>
     public IReadOnlySet<uint> Overflow => _overflow;
 
-    /// <summary>The offsets and reasons of unreadable parts.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
 
     /// <summary>Enumerates the records of the b-tree with the given root page, in key order.</summary>

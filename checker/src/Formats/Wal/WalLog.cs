@@ -47,7 +47,7 @@ public sealed class WalLog
     /// <summary>The highest commit index in the part that <see cref="Entries"/> has read.</summary>
     internal ulong Committed { get; private set; }
 
-    /// <summary>Whether the node ever took a snapshot above the commit index that it had recorded by then.</summary>
+    /// <summary>Whether the WAL read so far shows a local snapshot above the commit index recorded before it.</summary>
     internal bool HasSnapshotAboveCommit { get; private set; }
 
     /// <summary>A callback for each hard state that <see cref="Entries"/> encounters.</summary>
@@ -57,8 +57,8 @@ public sealed class WalLog
     internal LogTerms Terms { get; } = new();
 
     /// <summary>
-    /// Returns the index ranges missing from the part that <see cref="Entries"/> has read. A gap right after the first
-    /// snapshot is ignored if a later snapshot covers it, since its segments were released.
+    /// Returns the gaps in the log indexes that <see cref="Entries"/> has read so far. Ignores a gap right after the
+    /// first snapshot if a later snapshot covers it, since compaction deleted those segments.
     /// </summary>
     internal IEnumerable<(ulong First, ulong Last)> Holes()
     {
@@ -147,8 +147,8 @@ public sealed class WalLog
     }
 
     /// <summary>
-    /// Applies a snapshot record. One that matches the log is the node's own; one beyond the log or with a conflicting
-    /// term was installed and replaces it. A bootstrap snapshot at index 1 does not count as installed.
+    /// Applies a snapshot record. A snapshot beyond the log's end or with a conflicting term came from a leader, and
+    /// replaces the log. The bootstrap snapshot at index 1 does not count as installed.
     /// </summary>
     private void TakeSnapshot(ulong index, ulong term)
     {

@@ -22,7 +22,7 @@ public sealed class WalSegment(DiskFile file)
     /// <summary>Where and why reading ended; meaningful once <see cref="Records"/> was read to its end.</summary>
     public WalStop Stop { get; private set; } = new(0, WalStopReason.EndOfFile, "not read yet");
 
-    /// <summary>The records in order, as far as they can be read.</summary>
+    /// <summary>The readable records, in order.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public IEnumerable<WalRecord> Records()
     {

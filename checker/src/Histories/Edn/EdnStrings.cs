@@ -3,7 +3,6 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
-/// <summary>Decodes escape sequences in EDN strings.</summary>
 internal static class EdnStrings
 {
     private const int EscapedDigits = 4;

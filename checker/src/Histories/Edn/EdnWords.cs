@@ -10,7 +10,6 @@ internal sealed class EdnWords
     private string? _last;
     private Word? _lastWord;
 
-    /// <summary>The intern pool for strings.</summary>
     public Utf8Names Names { get; } = new();
 
     /// <summary>A scratch stack for the items of collections that are still being parsed.</summary>

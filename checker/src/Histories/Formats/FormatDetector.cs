@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Detects a history's format from its first bytes.</summary>
 internal static class FormatDetector
 {
     /// <summary>The number of leading bytes used for format detection.</summary>
@@ -19,7 +18,6 @@ internal static class FormatDetector
         return beginning.IndexOf(":invoke"u8) >= 0 || beginning.IndexOf("jepsen"u8) >= 0 ? HistoryFormat.JepsenLog : HistoryFormat.JsonLines;
     }
 
-    /// <summary>Strips a leading UTF-8 byte order mark.</summary>
     public static ReadOnlyMemory<byte> StripByteOrderMark(ReadOnlyMemory<byte> beginning) => beginning.Span.StartsWith("\uFEFF"u8) ? beginning["\uFEFF"u8.Length..] : beginning;
 
     /// <summary>Checks whether the first line is a whole JSON object, which indicates one object per line.</summary>

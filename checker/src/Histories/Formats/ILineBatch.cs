@@ -8,7 +8,6 @@ namespace Elastickv.Jepsen.Checker.Histories.Formats;
 /// </summary>
 internal interface ILineBatch : ILineParser<Operation>
 {
-    /// <summary>The number of buffered events.</summary>
     int Count { get; }
 
     /// <summary>The number of buffered events that the history has accepted.</summary>

@@ -4,14 +4,17 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// Finds sustained runs of failures that contention or load cannot explain. Both let some requests succeed, whereas a
-/// lock that is never released, for example, fails every request of a command or key.
+/// Finds long streaks in which every request of a command or key fails, as behind a lock that is never released.
+/// Contention or load would let some requests succeed.
 /// </summary>
 internal static class Blockages
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>The minimum duration of a blockage, and its minimum number of one-second bursts of failures.</summary>
+    /// <summary>
+    /// A streak of failed requests counts as a blockage only if it lasts <c>Seconds</c> and has <c>Moments</c>
+    /// one-second bursts.
+    /// </summary>
     private const int Seconds = 10, Moments = 3;
 
     /// <summary>
@@ -48,8 +51,8 @@ internal static class Blockages
     }
 
     /// <summary>
-    /// Returns the total time for which the requests of a streak were in flight, in nanoseconds. Each covers at least
-    /// the second before its completion.
+    /// Returns the nanoseconds during which any of these failed requests was in flight. Each request counts as lasting
+    /// at least one second.
     /// </summary>
     private static long Measure(List<AccountEntry> streak)
     {

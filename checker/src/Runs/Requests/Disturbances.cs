@@ -21,8 +21,8 @@ internal sealed class Disturbances
     private const long MinElectionTime = 10 * Second, MeasuredElections = 3;
 
     /// <summary>
-    /// Limits elections that no fault caused to a tenth of the run's duration, or to the time allowed for one election
-    /// if that is longer.
+    /// The divisor that limits the time allowed for spontaneous elections to a tenth of the run. At least one
+    /// election's time is allowed.
     /// </summary>
     private const int UnprovokedParts = 10;
 
@@ -148,8 +148,8 @@ internal sealed class Disturbances
     }
 
     /// <summary>
-    /// Returns when a leader was next seen, at most one election time after <c>time</c>. With several Raft groups it
-    /// always returns that limit, because they elect independently.
+    /// Returns when a leader was next seen, capped at <c>time</c> plus the time allowed for an election. With several
+    /// Raft groups, which elect independently, always returns the cap.
     /// </summary>
     private long FindLeader(long time) => Math.Min(
         time + _electionTime,

@@ -24,8 +24,8 @@ internal sealed class ReasonFinder(
     private const int FewestSlots = 2;
 
     /// <summary>
-    /// The minimum latency of a request that can explain another's overload error. Clients retry rejected requests, so
-    /// shorter ones cannot.
+    /// The minimum latency at which a request may be blamed for another request's overload error. Clients retry
+    /// rejected requests, so they would outlast a shorter one.
     /// </summary>
     private const long Heavy = Second / 10;
 
@@ -54,7 +54,7 @@ internal sealed class ReasonFinder(
     }
 
     /// <summary>
-    /// Returns the entries that failures with unlisted errors would get if those errors were listed as <c>meaning</c>.
+    /// Explains failed requests as if their unrecognized errors belonged to the category <c>meaning</c>.
     /// </summary>
     public List<AccountEntry> ExplainAs(List<Attempt> failures, ErrorMeaning meaning)
     {

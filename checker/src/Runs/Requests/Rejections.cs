@@ -14,7 +14,7 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const int Timeout = 60_000;
 
-    /// <summary>The maximum number of uncompacted changes of a key that elastickv reads.</summary>
+    /// <summary>The number of uncompacted writes to one key at which elastickv may refuse requests for it.</summary>
     private const int UncompactedWrites = 1024;
 
     private ILookup<string?, Attempt> Writes => field ??=
@@ -48,9 +48,7 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         Timeout)]
     private static partial Regex Known();
 
-    /// <summary>
-    /// Matches AWS and gRPC error codes other than server-side failures, and the equivalent Redis errors.
-    /// </summary>
+    /// <summary>Matches AWS, gRPC and Redis errors that blame the request rather than the server.</summary>
     [GeneratedRegex(
         "^(?!Internal|ServiceUnavailable|SlowDown|Throttling|Unknown:|Aborted|FailedPrecondition|ResourceExhausted)"
             + @"[A-Z][\w.]*[a-z](: |$)"
@@ -60,8 +58,8 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
     private static partial Regex AboutRequest();
 
     /// <summary>
-    /// Checks whether the request is a BLPOP from an old suite release, which recorded no plan and fell back to LPOP
-    /// within one operation.
+    /// Checks whether a BLPOP may have been retried as LPOP. Old suite releases did that; their runs have no plan
+    /// event.
     /// </summary>
     private bool MayHaveFallenBack(Attempt one) => one.Sends(["BLPOP"]) && PlanBegan.Find(run) is null;
 

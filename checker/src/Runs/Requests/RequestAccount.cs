@@ -47,7 +47,7 @@ internal sealed class RequestAccount
         ];
     }
 
-    /// <summary>All requests, in the order of their completions.</summary>
+    /// <summary>All requests, in completion order.</summary>
     public List<Attempt> Attempts { get; }
 
     public Traffic Traffic { get; }
@@ -88,8 +88,8 @@ internal sealed class RequestAccount
     }
 
     /// <summary>
-    /// Suggests a category for an unlisted error: the one that leaves the fewest failures unexplained while the run
-    /// passes, or else <c>Answer</c>.
+    /// Suggests a category for an unrecognized error. Among categories that would let the run pass, picks the one
+    /// explaining the most failures. Defaults to <c>Answer</c>.
     /// </summary>
     public ErrorMeaning FitMeaning(string signature)
     {
@@ -122,8 +122,8 @@ internal sealed class RequestAccount
     ];
 
     /// <summary>
-    /// Checks whether unexplained internal errors are persistent when counted together with identical errors attributed
-    /// to known issues, so that explaining some cannot hide the rest. Returns false for at most two unexplained bursts.
+    /// Checks whether an unexplained error is persistent once its occurrences blamed on known issues are counted too.
+    /// Otherwise explaining some would hide the rest. Requires at least three unexplained bursts.
     /// </summary>
     private bool PersistsWithKnownIssues(List<AccountEntry> same) =>
         same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountBursts(same) > 2
@@ -133,8 +133,8 @@ internal sealed class RequestAccount
             this);
 
     /// <summary>
-    /// Checks whether a generic "unavailable" error recurs while the cluster is healthy: it is returned quickly, other
-    /// writes commit in the same second, and nothing else fails. Otherwise it may be an outage that polling missed.
+    /// Checks whether an "unavailable" error recurs on a healthy cluster. To rule out an unnoticed outage, the error
+    /// must arrive quickly, between successful writes in the same second, with no other cluster errors.
     /// </summary>
     private bool RecursWhileHealthy(List<AccountEntry> same) => same[0].Meaning == ErrorMeaning.Unavailable
         && Tolerance.CountBursts(same.Where(IsAmidSuccesses)) > 1;

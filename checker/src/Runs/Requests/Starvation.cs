@@ -9,8 +9,8 @@ internal static class Starvation
     private const double MinPressure = 0.3;
 
     /// <summary>
-    /// The highest CPU share of the nodes at which contention is attributed to other processes. This keeps a node's
-    /// busy loop from explaining its own timeouts.
+    /// The nodes' highest CPU share at which a CPU shortage is still blamed on other processes. The limit keeps a
+    /// node's busy loop from excusing its own timeouts.
     /// </summary>
     private const double MaxOwnShare = 0.7;
 

@@ -19,8 +19,8 @@ internal static class Tolerance
     private const int IsolatedMoments = 4, RequestsPerMoment = 10_000;
 
     /// <summary>
-    /// The thresholds of <c>AreMany</c>: a minimum count, a percentage of all reads or writes, and a percentage of one
-    /// command on one node.
+    /// The thresholds for "many" failed requests. Failures must reach the count and one percentage: of all reads or
+    /// writes, or of one command on one node.
     /// </summary>
     private const int ManyRequests = 20, PercentOfAccess = 5, PercentOfRoute = 50;
 

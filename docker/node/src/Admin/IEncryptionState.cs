@@ -18,7 +18,6 @@ public interface IEncryptionState
     /// <summary>Whether <c>--encryptionSidecarPath</c> is given.</summary>
     bool HasSidecarPath { get; }
 
-    /// <summary>How many Raft groups the node runs.</summary>
     int Groups => 1;
 
     /// <summary>

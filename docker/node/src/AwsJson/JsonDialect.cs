@@ -16,7 +16,6 @@ internal class JsonDialect(string model)
     /// </summary>
     public virtual JsonReply? LeaderUnmapped => null;
 
-    /// <summary>Builds the response to a successful request.</summary>
     public virtual JsonReply Done(string operation, ReadOnlyMemory<byte> answer) =>
         new(StatusCodes.Status200OK, answer);
 

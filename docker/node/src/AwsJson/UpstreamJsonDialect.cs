@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Node.AwsJson;
 
 /// <summary>
-/// Upstream's error format for DynamoDB and SQS: types have no namespace, followers proxy through a leader map, and
-/// every cluster failure is a 5xx, even without effect.
+/// The real elastickv's error format for DynamoDB and SQS. Error types have no namespace. Followers proxy requests
+/// through a map of leader addresses. Cluster failures are 5xx even if the request had no effect.
 /// </summary>
 /// <param name="proxyError">The error type of a follower that cannot reach the leader.</param>
 /// <param name="internalError">The error type of other failures.</param>

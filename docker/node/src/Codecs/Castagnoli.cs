@@ -8,7 +8,6 @@ public static class Castagnoli
 {
     public static uint Compute(ReadOnlySpan<byte> data) => Update(0, data);
 
-    /// <summary>Extends a checksum by more data.</summary>
     public static uint Update(uint checksum, ReadOnlySpan<byte> data)
     {
         var state = ~checksum;

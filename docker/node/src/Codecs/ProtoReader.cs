@@ -22,7 +22,6 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
 
     public readonly int Position => _length - _rest.Length;
 
-    /// <summary>Goes to the next field; false at the end.</summary>
     public bool Next()
     {
         if (_rest.IsEmpty)

@@ -38,18 +38,14 @@ public sealed record NodeOptions
     /// <summary>Members of the group that this fresh node is to be added to; empty on a founder.</summary>
     public ImmutableArray<GroupMember> JoinMembers { get; init; } = [];
 
-    /// <summary>Redis address by Raft address.</summary>
     public ImmutableDictionary<string, string> RedisByRaftAddress { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>DynamoDB address by Raft address.</summary>
     public ImmutableDictionary<string, string> DynamoByRaftAddress { get; init; } =
         ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>S3 address by Raft address.</summary>
     public ImmutableDictionary<string, string> S3ByRaftAddress { get; init; } =
         ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>SQS address by Raft address.</summary>
     public ImmutableDictionary<string, string> SqsByRaftAddress { get; init; } =
         ImmutableDictionary<string, string>.Empty;
 

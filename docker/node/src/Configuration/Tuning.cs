@@ -26,8 +26,8 @@ public sealed record Tuning
     internal bool HastensFirstElection { get; init; } = true;
 
     /// <summary>
-    /// Whether a new WAL segment starts at the first snapshot after a raft key change. Upstream starts one only when
-    /// the last is full.
+    /// Whether a new WAL segment starts at the first snapshot after a Raft key change. Upstream waits until the current
+    /// segment is full.
     /// </summary>
     internal bool SeparatesRaftKeys { get; init; } = true;
 

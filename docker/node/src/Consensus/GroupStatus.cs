@@ -8,7 +8,6 @@ public sealed record GroupStatus
 {
     public required string LocalId { get; init; }
 
-    /// <summary>raftId of the leader, or null if none is known.</summary>
     public string? LeaderId { get; init; }
 
     /// <summary>The leader's Raft address in this node's own view.</summary>
@@ -32,7 +31,6 @@ public sealed record GroupStatus
     /// <summary>Greatest clock ceiling applied (opcode 0x02), in milliseconds since the Unix epoch; 0 before the first.</summary>
     public long CeilingMs { get; init; }
 
-    /// <summary>The index of the last membership change.</summary>
     public ulong ConfigurationIndex { get; init; }
 
     /// <summary>Whether a membership change that this node proposed is not applied yet.</summary>

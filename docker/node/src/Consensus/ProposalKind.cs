@@ -6,9 +6,15 @@ public enum ProposalKind
     /// <summary>Client writes and lease entries, rejected while the cutover barrier is closed.</summary>
     User,
 
-    /// <summary>Encryption entries (registration, rotation, …): pass the barrier, sealed after the cutover.</summary>
+    /// <summary>
+    /// A key management entry, such as a registration or rotation. It is allowed during the switch to log encryption,
+    /// and encrypted afterwards.
+    /// </summary>
     Admin,
 
-    /// <summary>The raft cutover marker alone: passes the barrier, never sealed (spec §3.4).</summary>
+    /// <summary>
+    /// The entry that switches on log encryption. It is allowed while client proposals are blocked, and is never
+    /// encrypted (spec §3.4).
+    /// </summary>
     Marker,
 }

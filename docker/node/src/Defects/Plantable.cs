@@ -14,12 +14,11 @@ internal abstract class Plantable(string name)
     public virtual IEnumerable<Plantable> Includes => [];
 
     /// <summary>
-    /// Names of the <c>NodeSeams</c> properties that this defect wraps rather than replaces, so other defects can share
-    /// them. Interface decorators stack without being listed.
+    /// The <c>NodeSeams</c> properties that this defect wraps instead of replacing, so other defects may use them too.
+    /// Properties that decorate an interface need not be listed.
     /// </summary>
     public virtual IEnumerable<string> Wraps => [];
 
-    /// <summary>Returns the given components with this bug added.</summary>
     public abstract NodeSeams Plant(NodeSeams seams);
 
     /// <summary>Prepends a write interceptor, only on a node with a single Raft group.</summary>

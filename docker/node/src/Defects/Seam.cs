@@ -20,7 +20,7 @@ internal sealed class Seam
 
     public string Name => string.Join('.', _path.Select(property => property.Name));
 
-    /// <summary>Whether the seam is a function from an interface to itself, so decorators can be stacked.</summary>
+    /// <summary>Whether this hook takes and returns the same interface, so that several defects can wrap it.</summary>
     public bool IsDecorator => _path[^1].PropertyType is { GenericTypeArguments: [var given, var returned] } type
         && type.GetGenericTypeDefinition() == typeof(Func<,>)
         && given == returned

@@ -40,7 +40,7 @@ internal static class SeamComposer
     private static IEnumerable<Plantable> WithIncluded(Plantable defect) =>
         defect.Includes.SelectMany(WithIncluded).Append(defect);
 
-    /// <summary>Returns a correct node's seams, except that those the defect wraps keep their current values.</summary>
+    /// <summary>Returns the default hooks, with those that <c>defect</c> decorates taken from <c>present</c>.</summary>
     private static NodeSeams WrappedParts(Plantable defect, NodeSeams present) => Seam.All
         .Where(seam => defect.Wraps.Any(seam.IsNamed))
         .Aggregate(NodeSeams.Correct, (seams, seam) => seam.With(seams, seam.Get(present)));

@@ -3,7 +3,6 @@ using Elastickv.Node.AwsJson;
 
 namespace Elastickv.Node.Dynamo;
 
-/// <summary>Formats DynamoDB responses as upstream does.</summary>
 internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalServerError", "InternalServerError")
 {
     private const string Validation = "ValidationException";

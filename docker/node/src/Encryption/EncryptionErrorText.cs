@@ -8,7 +8,6 @@ namespace Elastickv.Node.Encryption;
 /// </summary>
 public static class EncryptionErrorText
 {
-    /// <summary>Returns the error's fixed message, without case-specific details.</summary>
     public static string Text(EncryptionError error) => error switch
     {
         UnknownKeyId => "encryption: unknown key_id",

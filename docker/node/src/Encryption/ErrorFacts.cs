@@ -12,7 +12,7 @@ internal abstract record ErrorFacts
     /// <summary>Details of a node that has no writer registry row under a key.</summary>
     internal sealed record MissingRow(ulong Node, uint KeyId) : ErrorFacts;
 
-    /// <summary>Details of a local epoch that is not ahead of the registered one.</summary>
+    /// <summary>Details of a node whose nonce epoch is not above the epoch in the writer registry.</summary>
     internal sealed record StaleEpoch(
         ulong Node, uint KeyId, int Epoch, int Registered, bool IsRaised = false) : ErrorFacts;
 
@@ -22,7 +22,7 @@ internal abstract record ErrorFacts
     /// <summary>The conflicting raft cutover indexes of a snapshot and the sidecar.</summary>
     internal sealed record Cutovers(ulong Snapshot, ulong Sidecar) : ErrorFacts;
 
-    /// <summary>The active key ids, and those of a second bootstrap.</summary>
+    /// <summary>Details of a repeated key bootstrap: the active key ids and the proposed ones.</summary>
     internal sealed record SecondBootstrap(uint ActiveStorage, uint ActiveRaft, uint Storage, uint Raft) : ErrorFacts;
 
     /// <summary>Names the apply step that failed because there is no sidecar.</summary>

@@ -18,7 +18,7 @@ internal static class UpstreamErrorText
         + "(verify the sidecar was not restored from an old backup; run `encryption resync-sidecar` if appropriate, "
         + "or rotate the affected DEK — see §9.1 + §5.2 of the 6D design doc)";
 
-    /// <summary>Whether an entry could not be applied, as opposed to a start that a guard refused.</summary>
+    /// <summary>Checks whether an error comes from applying a Raft entry, rather than from a startup check.</summary>
     public static bool IsHalt(EncryptionException error) => error.Error is EncryptionApply or RaftUnwrapFailed;
 
     /// <summary>Formats upstream's log line for a refused start.</summary>

@@ -13,7 +13,6 @@ public interface IFileOperations
 
     void Write(SafeFileHandle file, ReadOnlySpan<byte> content, long offset);
 
-    /// <summary>Flushes a file to the device.</summary>
     void Sync(SafeFileHandle file);
 
     /// <summary>Renames over the target.</summary>

@@ -11,7 +11,8 @@ namespace Elastickv.Node.Guards;
 internal static class LoggedCutovers
 {
     /// <summary>
-    /// Returns the index of an applied cutover marker that the sidecar covers but does not reflect, or null.
+    /// Returns the index of a cutover entry that the sidecar should reflect, given its applied index, but does not.
+    /// Returns null if there is none.
     /// </summary>
     public static ulong? FindContradiction(Sidecar sidecar, ulong applied, IEnumerable<Entry> entries)
     {

@@ -10,8 +10,8 @@ namespace Elastickv.Node.Guards;
 internal static class RegisteredEpochs
 {
     /// <summary>
-    /// Returns the highest registered epoch plus two, since an earlier process may have used the next epoch without
-    /// registering it.
+    /// Returns a nonce epoch that the node has not used: its highest registered epoch plus two. An earlier process may
+    /// have used the epoch in between without registering it.
     /// </summary>
     /// <exception cref="Encryption.EncryptionException">The node's epochs are exhausted.</exception>
     public static ushort FirstUnused(FsmSnapshot snapshot, NodeIdentity node)

@@ -10,9 +10,9 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Guards;
 
 /// <summary>
-/// Checks that a received snapshot will not be misread (H-03): the local sidecar must have the same raft cutover and
-/// include the snapshot's last key change. The writer registry's key ids, which may include retired keys, are checked
-/// only if the snapshot records no key change index.
+/// Checks that the local sidecar can read a received snapshot (H-03). It must have the same Raft cutover and the
+/// snapshot's last key change. If the snapshot does not record that change, its registered key ids are checked instead,
+/// though some may be retired.
 /// </summary>
 internal static class SnapshotGuard
 {

@@ -13,7 +13,6 @@ public sealed class NodeMetrics(IConsensus consensus, RaftCounters raft, IEncryp
 {
     private static readonly string[] Roles = ["follower", "candidate", "leader", "learner", "shutdown"];
 
-    /// <summary>Renders the current metrics as Prometheus text.</summary>
     public string Render()
     {
         var text = new MetricsText();

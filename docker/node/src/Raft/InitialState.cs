@@ -22,7 +22,9 @@ public sealed record InitialState
     /// <summary>Last entry contained in the durable state machine; at least the snapshot's index. Later ones are handed out for applying again.</summary>
     public ulong Applied { get; init; }
 
-    /// <summary>Whether this is a restart, so the member may have just acknowledged a leader.</summary>
+    /// <summary>
+    /// Whether the member is restarting. If so, it may have acknowledged a leader just before it stopped.
+    /// </summary>
     public bool HasPast { get; init; }
 
     /// <summary>

@@ -21,8 +21,8 @@ public sealed record Message
     public ulong LogTerm { get; init; }
 
     /// <summary>
-    /// Append: the entry before <see cref="Entries"/>. Vote and PreVote: the candidate's last entry. AppendResponse: the last entry
-    /// known to match the leader's, or the refused one.
+    /// A log index. In Append, it is that of the entry before <see cref="Entries"/>. In Vote and PreVote, it is the
+    /// candidate's last index. In AppendResponse, it is the last matching index or the rejected one.
     /// </summary>
     public ulong Index { get; init; }
 
@@ -39,7 +39,10 @@ public sealed record Message
     /// <summary>Where the leader should probe next after a rejection.</summary>
     public ulong RejectHint { get; init; }
 
-    /// <summary>Heartbeats: the round of reads being confirmed, 0 for none. Vote: <see cref="ForcedVote"/> or 0.</summary>
+    /// <summary>
+    /// In a heartbeat, identifies the batch of reads being confirmed, or is 0. In a vote request, holds
+    /// <see cref="ForcedVote"/> or 0.
+    /// </summary>
     public ulong Context { get; init; }
 
     /// <summary>

@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>The leader's replication mode for a follower.</summary>
 public enum ProgressState
 {
     /// <summary>The match index is unknown, so one append is sent at a time.</summary>
@@ -9,6 +8,6 @@ public enum ProgressState
     /// <summary>The logs match, so appends are pipelined.</summary>
     Replicate,
 
-    /// <summary>A snapshot is on its way; nothing else is sent.</summary>
+    /// <summary>A snapshot is being sent to the follower, so appends are paused.</summary>
     Snapshot,
 }

@@ -95,8 +95,8 @@ public partial class RaftCore
         message with { Commit = _log.Committed, CommitTerm = _log.TermAt(_log.Committed) ?? 0 };
 
     /// <summary>
-    /// Advances the commit index from a vote message. Without this, a leader that removed itself could forever deny its
-    /// vote to a successor that has a shorter log and has not learned of the removal.
+    /// Advances the commit index from a vote message. This tells a candidate that the old leader's removal has
+    /// committed. Otherwise it could wait forever for the vote of that leader, whose log is longer.
     /// </summary>
     private void LearnCommit(Message message)
     {

@@ -92,7 +92,8 @@ public partial class RaftCore
     }
 
     /// <summary>
-    /// Checks whether a message may be sent before the WAL sync. A leader's messages do not imply local durability.
+    /// Checks whether a message may be sent before the WAL sync. A leader's messages may, because they promise nothing
+    /// about the leader's own disk.
     /// </summary>
     private static bool MaySendBeforeSync(Message message) =>
         message.Type is MessageType.Append or MessageType.Heartbeat or MessageType.InstallSnapshot or MessageType.TimeoutNow;

@@ -208,8 +208,8 @@ internal sealed class RaftLog
     }
 
     /// <summary>
-    /// Returns the index of the second-last membership change, which must be committed, since changes are proposed one
-    /// at a time. A torn write may lose the commit index, and a configuration two steps old could elect two leaders.
+    /// Returns a lower bound on the commit index, which a torn write may have lost. Membership changes are proposed one
+    /// at a time, so the second-last is committed. Ignoring it could elect two leaders.
     /// </summary>
     private ulong LastImpliedCommit() => ConfChangesBetween(_baseIndex, LastIndex).SkipLast(1).LastOrDefault().Index;
 

@@ -27,7 +27,7 @@ internal sealed class ReadOnlyQueue(int limit)
         return true;
     }
 
-    /// <summary>Puts the waiting requests into a new round.</summary>
+    /// <summary>Starts a heartbeat round that confirms the waiting ReadIndex requests.</summary>
     /// <param name="commit">The commit index now: what the reads must see.</param>
     public void StartRound(ulong commit)
     {

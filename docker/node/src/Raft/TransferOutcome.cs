@@ -12,7 +12,6 @@ public enum TransferOutcome
     GivenUp,
     NotLeader,
 
-    /// <summary>The target leads already.</summary>
     AlreadyLeader,
 
     /// <summary>The target is no voter of the group, or there is no other voter.</summary>

@@ -44,7 +44,9 @@ internal sealed record NodeSeams
     /// <summary>Creates the filters for the Raft loop's inputs and batches.</summary>
     public Func<LoopContext, LoopFilters> Loop { get; init; } = _ => new LoopFilters();
 
-    /// <summary>Whether a node registers under a new key at once, and not at its next poll.</summary>
+    /// <summary>
+    /// Whether a node registers as a writer of a new data key immediately, instead of at its next poll.
+    /// </summary>
     public bool RegistersAtOnce { get; init; } = true;
 
     /// <summary>Selects the writer registrations that the node attempts; by default, all missing ones.</summary>
@@ -65,10 +67,8 @@ internal sealed record NodeSeams
     /// <summary>Wraps the DynamoDB and SQS request handlers.</summary>
     internal Func<IJsonService, IJsonService> JsonServices { get; init; } = service => service;
 
-    /// <summary>Wraps the S3 operation handler.</summary>
     public Func<S3Call, NodeLog, S3Call> S3 { get; init; } = (call, _) => call;
 
-    /// <summary>Wraps the executor of replicated commands.</summary>
     public Func<ICommandExecutor, ICommandExecutor> Commands { get; init; } = executor => executor;
 
     /// <summary>Wraps the sealer that encrypts stored values.</summary>
@@ -91,7 +91,7 @@ internal sealed record NodeSeams
 
     public Func<string, SidecarFile> Sidecar { get; init; } = path => new SidecarFile(path);
 
-    /// <summary>Refuses a sidecar that lacks an applied entry.</summary>
+    /// <summary>The startup check that rejects a sidecar that lags behind the applied log entries.</summary>
     public Action<Sidecar?, Keystore, IRowReader, IEnumerable<Entry>> RequireNoLag { get; init; } = SidecarLag.Require;
 
     /// <summary>Refuses to start on an encrypted data directory with encryption disabled.</summary>
@@ -125,7 +125,7 @@ internal sealed record NodeSeams
     /// <summary>Wraps the store that serves client reads.</summary>
     public Func<ISnapshotStore, ISnapshotStore> Reads { get; init; } = store => store;
 
-    /// <summary>Maps the error of a lost reply to the forwarded request's outcome.</summary>
+    /// <summary>Decides the outcome of a forwarded request whose reply was lost, given the error text.</summary>
     public Func<string, RouteOutcome> AfterLostForward { get; init; } = RouteOutcome.Failed;
 
     /// <summary>The replaceable validation steps of the admin services.</summary>

@@ -26,7 +26,7 @@ internal sealed record StartSteps
     /// <summary>A hook with which a defect can refuse startup based on the writer registry.</summary>
     public Action<StartState> CheckRegistry { get; init; } = _ => { };
 
-    /// <summary>Whether the raised epochs are written before the remaining guards have run.</summary>
+    /// <summary>Whether startup persists the incremented nonce epochs before its remaining safety checks.</summary>
     public bool RaisesEpochsEarly { get; init; }
 
     /// <summary>
@@ -48,16 +48,20 @@ internal sealed record StartSteps
     /// <summary>Reads the header of the newest snapshot, before store and log are opened.</summary>
     public Func<string, SnapshotHeader> ReadSnapshotHeader { get; init; } = FsmSnapshotReader.ReadHeader;
 
-    /// <summary>Whether the newest snapshot's raft cutover is compared with the sidecar's.</summary>
+    /// <summary>
+    /// Whether startup checks that the newest snapshot and the sidecar agree on where Raft log encryption began.
+    /// </summary>
     public bool ChecksSnapshotCutover { get; init; } = true;
 
     /// <summary>Whether the members must have distinct 16-bit node ids.</summary>
     public bool ChecksMemberIds { get; init; } = true;
 
-    /// <summary>Whether the sidecar's cutovers are compared with the log.</summary>
+    /// <summary>
+    /// Whether startup checks that the sidecar and the log agree on the indexes at which encryption began.
+    /// </summary>
     public bool ChecksLoggedCutovers { get; init; } = true;
 
-    /// <summary>Runs after the guards, before the entries that the store lacks are applied.</summary>
+    /// <summary>A hook that runs after the startup checks and before log replay.</summary>
     public Action<StartState> BeforeReplay { get; init; } = _ => { };
 
     /// <summary>Whether <c>--encryption-rotate-on-startup</c> takes effect.</summary>

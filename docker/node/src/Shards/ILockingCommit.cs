@@ -3,7 +3,7 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Shards;
 
-/// <summary>Another way for a <see cref="Coordinator"/> to commit, with a lock on each row.</summary>
+/// <summary>An alternative commit protocol for a <see cref="Coordinator"/> that locks each row.</summary>
 internal interface ILockingCommit
 {
     /// <summary>Commits with row locks. Returns whether it committed, or null to use the normal protocol.</summary>
@@ -13,6 +13,6 @@ internal interface ILockingCommit
     /// <summary>Delays a request that hit a locked row, or throws after too many attempts.</summary>
     Task BackOffAsync(ByteString row, int attempts, CancellationToken cancellationToken);
 
-    /// <summary>Takes a step towards resolving the locks that a coordinator has left.</summary>
+    /// <summary>Makes one pass at resolving the row locks that a transaction coordinator left behind.</summary>
     Task ResolveAsync(CancellationToken cancellationToken);
 }

@@ -9,9 +9,9 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Shards;
 
 /// <summary>
-/// Makes non-default groups drop entries and snapshots until this node has applied the key changes they depend on,
-/// which only the default group replicates. Otherwise it would store cleartext or undecryptable rows. Raft resends
-/// them.
+/// Drops other Raft groups' entries and snapshots until this node has applied the key changes that they need. Only the
+/// default group replicates key changes. Without them, the node would store cleartext or undecryptable rows. Raft
+/// resends what was dropped.
 /// </summary>
 /// <param name="cipher">Null if encryption is disabled.</param>
 internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcClient rpc)
@@ -39,7 +39,10 @@ internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcCl
         return true;
     }
 
-    /// <summary>Whether a snapshot that this leader has sent may be installed.</summary>
+    /// <summary>
+    /// Checks whether this node may install the leader's snapshot. With encryption on, the node must be a registered
+    /// writer and have applied the leader's key changes.
+    /// </summary>
     public async Task<bool> AdmitsSnapshotAsync(string leader, CancellationToken cancellationToken)
     {
         if (cipher is null)
@@ -64,8 +67,8 @@ internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcCl
     public IPeerReceiver Guard(IPeerReceiver group) => new GuardedReceiver(group, this);
 
     /// <summary>
-    /// Checks whether key changes up to an index are applied. Also uses the applied index, since a hand-rebuilt sidecar
-    /// may name an index with no key change.
+    /// Checks whether this node has applied all key changes up to a log index. The Raft applied index also counts,
+    /// since a manually rebuilt sidecar may name an entry that changed no key.
     /// </summary>
     private bool HasKeysOf(ulong index) => index <= Math.Max(Index, defaultGroup.Status.AppliedIndex);
 

@@ -8,14 +8,13 @@ using Google.Protobuf;
 namespace Elastickv.Node.Shards;
 
 /// <summary>
-/// Applies the steps of transactions in one group. A transaction is validated optimistically: nothing that it read may
-/// have changed. It prepares in all of its groups but the primary, and commits in the primary in one step.
+/// Applies transaction steps in one Raft group. Validation is optimistic: the rows read must be unchanged. A
+/// transaction prepares in its secondary groups, then commits in its primary group in one step.
 /// </summary>
 internal static class ShardRules
 {
     private static ReadOnlySpan<byte> PreparedKey => "!txn|prepared"u8;
 
-    /// <summary>Applies a transaction step and returns whether it succeeded.</summary>
     public static bool Apply(ShardStep step, MvccTransaction store) => step.Kind switch
     {
         ShardStep.Types.Kind.Commit => Commit(step.Part, store),
@@ -35,8 +34,8 @@ internal static class ShardRules
         IsValidIgnoringLocks(part, store, rows) && RowLocks.Find(part, store, rows) is null;
 
     /// <summary>
-    /// Checks that a part's reads are unchanged and no prepared part conflicts. Ignores <see cref="RowLocks"/>, for use
-    /// by their holder.
+    /// Checks that a transaction's reads in this group are unchanged and that no prepared transaction conflicts.
+    /// Ignores <see cref="RowLocks"/>, so the transaction that holds them can use it.
     /// </summary>
     public static bool IsValidIgnoringLocks(ShardPart part, IStoreReader store, IRowReader rows) =>
         !Prepared(store).Parts.Any(other => Conflict(part, other))

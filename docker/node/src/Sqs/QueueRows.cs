@@ -22,7 +22,6 @@ internal static class QueueRows
 
     public static byte[] Flight(string queue, ulong number) => [.. Flights(queue), .. Number(number)];
 
-    /// <summary>Returns the row key of the queue's last message number.</summary>
     public static byte[] LastNumber(string queue) => [.. "!sqs|last|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
     /// <summary>Returns the row key of the last purge's time and last purged message number.</summary>

@@ -38,8 +38,8 @@ public sealed class HybridLogicalClock(TimeProvider time) : ITimestampSource
     }
 
     /// <summary>
-    /// Advances the clock to the time when a leader set this ceiling, so expired keys do not reappear after a leader
-    /// change.
+    /// Advances the clock to when a leader issued <c>ceilingMs</c>, its upper bound on timestamps. This keeps expired
+    /// keys from reappearing after a leader change.
     /// </summary>
     public void ObserveCeiling(long ceilingMs)
     {

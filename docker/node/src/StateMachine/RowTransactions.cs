@@ -67,7 +67,8 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
         HasVersion(meta.Primary.Span, meta.Previous) || rows.TrueForAll(row => HasVersion(row.Key.Span, meta.Commit));
 
     /// <summary>
-    /// Locks the rows. As upstream, even deleted locks at the start timestamp count as an earlier successful prepare.
+    /// Locks a transaction's rows. As in the real elastickv, succeeds at once if every row has a lock version at
+    /// <c>start</c>, even a deleted one.
     /// </summary>
     private bool Prepare(List<RowMutation> rows, ulong start, RowMeta meta)
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Wal;
 
-/// <summary>The segment that is being written.</summary>
+/// <summary>The write-ahead log file that is being appended to.</summary>
 internal interface ISegment : IDisposable
 {
     SegmentName Name { get; }
@@ -10,7 +10,6 @@ internal interface ISegment : IDisposable
 
     void Write(ReadOnlySpan<byte> records);
 
-    /// <summary>Waits until what was written is durable.</summary>
     void Sync();
 
     /// <summary>Truncates the finished segment after its last record.</summary>

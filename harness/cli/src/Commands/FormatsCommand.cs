@@ -24,7 +24,8 @@ internal static class FormatsCommand
         + "run. Each is a claim about your build, so review it. The exit code is 2 if a format stays unknown.";
 
     /// <summary>
-    /// The limit on redrafting. One new entry can expose more unknown formats, such as those inside an envelope.
+    /// The maximum number of passes that suggest format inventory entries. Accepting one format can expose others, such
+    /// as those inside an envelope.
     /// </summary>
     private const int MaxRounds = 5;
 

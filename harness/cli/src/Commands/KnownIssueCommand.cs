@@ -96,8 +96,8 @@ internal static class KnownIssueCommand
     }
 
     /// <summary>
-    /// Adds the invalid runs to the draft. Others are skipped, since a race does not show on every seed; throws if all
-    /// are.
+    /// Drafts known issues from the invalid runs, and throws if none is invalid. Other runs are skipped, since a race
+    /// does not show on every seed.
     /// </summary>
     private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)
     {

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>The process exit codes, which match Jepsen's.</summary>
+/// <summary>The process exit codes, as in Jepsen.</summary>
 public static class ExitCode
 {
     public const int Valid = 0;

@@ -48,8 +48,8 @@ public interface IClusterControl
     Task<SidecarStateReport> GetSidecarStateAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Checks whether the leader's writer registry lists a node under every active key, with the node's current epoch
-    /// if known. True if no key is active.
+    /// Checks whether the leader has registered <c>writer</c> under every active data key. If the writer's current
+    /// epoch is known, it must match too. True if no key is active.
     /// </summary>
     Task<bool> IsRegisteredAsync(INode leader, INode writer, TimeSpan limit, CancellationToken cancellationToken);
 

@@ -20,8 +20,8 @@ internal sealed class RegistrationTimer(ICluster cluster, IClusterControl contro
     private readonly Lock _lock = new();
 
     /// <summary>
-    /// Checks whether the writer has had enough time to register. Observes all running nodes, so that their waits
-    /// overlap.
+    /// Checks whether a node has had enough time to register as a writer. Also starts the other running nodes' timers,
+    /// so that the waits overlap.
     /// </summary>
     public async Task<bool> HasElapsedAsync(INode writer, TimeSpan timeout, CancellationToken stop)
     {

@@ -7,7 +7,6 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 internal static class StateReplies
 {
-    /// <summary>Converts the response to a timeline event.</summary>
     public static KeysReported Describe(this SidecarStateReport state, Probe probe) =>
         new(probe.Name, state.ActiveStorageId, state.ActiveRaftId, [.. state.WrappedDeksById.Keys])
         {

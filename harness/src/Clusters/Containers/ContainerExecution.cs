@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>One execution of a node's container, from start to exit.</summary>
 internal sealed class ContainerExecution
 {
     private const string Terminate = "TERM";

@@ -20,7 +20,10 @@ internal sealed class ContainerPointFile(EngineClient engine, string holder, str
         done
         """;
 
-    /// <summary>A command that prints the compressed file, and then changes it.</summary>
+    /// <summary>
+    /// Builds a shell command that prints the instrumentation point file, compressed, and then applies <c>changes</c>
+    /// to the file.
+    /// </summary>
     public static List<string> CreateCommand(string path, IEnumerable<(int Word, byte Value)> changes) =>
     [
         "sh", "-c", Script, "exchange", path,

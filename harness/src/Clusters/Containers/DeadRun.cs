@@ -15,7 +15,7 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
 {
     private const string LockName = ".saving";
 
-    /// <summary>The nodes without a final capture; empty if the run folder no longer exists.</summary>
+    /// <summary>The nodes whose final disks have not been saved; empty if the run folder no longer exists.</summary>
     private List<(string Id, ContainerListResponse Node, ContainerListResponse Toolbox)> Nodes =>
     [
         .. from node in containers

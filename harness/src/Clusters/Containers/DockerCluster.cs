@@ -125,7 +125,7 @@ public sealed class DockerCluster : ICluster
         }
     }
 
-    /// <summary>Removes all of the run's Docker resources. Idempotent.</summary>
+    /// <summary>Removes the run's Docker resources, if the Engine is still reachable. Idempotent.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_disposed)

@@ -81,7 +81,6 @@ public sealed record DockerClusterOptions
     /// <summary>Whether the disks of dead runs are saved to the folders of those runs before they are removed.</summary>
     public bool SavesDeadDisks { get; init; } = true;
 
-    /// <summary>Receives progress messages.</summary>
     public Action<string> Say { get; init; } = _ => { };
 
     /// <summary>How long the first start of a node may take.</summary>

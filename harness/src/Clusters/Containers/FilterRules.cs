@@ -13,10 +13,10 @@ internal static class FilterRules
     private const string ToPrefix = "to-";
     private const string IsolationChain = "isolation";
 
-    /// <summary>The chain of packets from a node.</summary>
+    /// <summary>Returns the name of the iptables chain for packets from a node.</summary>
     public static string From(string node) => FromPrefix + node;
 
-    /// <summary>The chain of packets to a node.</summary>
+    /// <summary>Returns the name of the iptables chain for packets to a node.</summary>
     public static string To(string node) => ToPrefix + node;
 
     /// <summary>Returns the rules that create empty chains for all peers.</summary>

@@ -40,7 +40,6 @@ public sealed class HostsCluster : ICluster
     /// <summary>Cancelled when any of the Engines has stopped answering.</summary>
     public CancellationToken Lost => _lost.Token;
 
-    /// <summary>Makes a node on each Engine.</summary>
     /// <param name="engines">The Engine for each node id.</param>
     /// <exception cref="ClusterException">An Engine has no address that the others could reach, or refuses something.</exception>
     /// <exception cref="EngineException">An Engine does not answer.</exception>

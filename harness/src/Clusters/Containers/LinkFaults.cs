@@ -10,7 +10,7 @@ internal sealed record LinkFaults
     /// <summary>The share of packets that is lost.</summary>
     public double Lost { get; init; }
 
-    /// <summary>The share of packets that is delivered twice.</summary>
+    /// <summary>The share of packets delivered twice.</summary>
     public double Doubled { get; init; }
 
     public TimeSpan Delay { get; init; }

@@ -54,15 +54,12 @@ internal sealed class NodeImage
         return new NodeImage(engine, labels, info, NodeCommandLine.Environment(options.Tuning), time);
     }
 
-    /// <summary>Returns a copy with additional environment variables.</summary>
     public NodeImage With(IEnumerable<KeyValuePair<string, string>> variables) =>
         new(_engine, _labels, _info, _environment.SetItems(variables), _time) { Volumes = Volumes };
 
-    /// <summary>Returns a copy with an additional environment variable.</summary>
     public NodeImage With(string variable, string value) =>
         new(_engine, _labels, _info, _environment.SetItem(variable, value), _time) { Volumes = Volumes };
 
-    /// <summary>Returns a copy whose containers mount an additional volume.</summary>
     public NodeImage With(Mount volume) =>
         new(_engine, _labels, _info, _environment, _time) { Volumes = Volumes.Add(volume) };
 

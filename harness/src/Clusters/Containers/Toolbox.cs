@@ -29,7 +29,6 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
     /// <summary>Supplies the script that restores the node's current packet filter.</summary>
     public Func<string> Rules { private get; set; } = () => "";
 
-    /// <summary>Runs a command in the toolbox container and returns its output.</summary>
     /// <exception cref="EngineException">The command exited with a nonzero code.</exception>
     public async Task<string> RunAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string? user = null)
     {

@@ -26,7 +26,6 @@ public sealed class EngineClient : IDisposable
 
     public EngineAddress Address { get; }
 
-    /// <summary>The negotiated API version.</summary>
     public EngineVersion ApiVersion { get; }
 
     /// <summary>The Engine's own version, <c>20.10.24</c>.</summary>

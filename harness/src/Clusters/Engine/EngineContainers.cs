@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>The container operations of the Docker API.</summary>
 public sealed class EngineContainers
 {
     private const int MaxExecOutput = 1 << 20;
@@ -166,7 +165,6 @@ public sealed class EngineContainers
     public async Task WriteArchiveAsync(string id, string folder, Stream archive, CancellationToken cancellationToken) =>
         await _docker.Containers.ExtractArchiveToContainerAsync(id, new CopyToContainerParameters { Path = folder }, archive, cancellationToken);
 
-    /// <summary>Creates a label filter for Docker's list calls.</summary>
     internal static Dictionary<string, IDictionary<string, bool>> WithLabel(string label) =>
         new(StringComparer.Ordinal) { ["label"] = new Dictionary<string, bool>(StringComparer.Ordinal) { [label] = true } };
 

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>The key services that the suite can start.</summary>
 public enum KeyServiceKind
 {
     /// <summary>The transit engine of <c>vault</c>, in dev mode.</summary>

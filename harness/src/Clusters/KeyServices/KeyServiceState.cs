@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>How a key service answers the nodes.</summary>
 public enum KeyServiceState
 {
     Up,

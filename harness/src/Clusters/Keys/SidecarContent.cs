@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
-/// <summary>Reads the bytes of a <c>keys.json</c>.</summary>
 internal static class SidecarContent
 {
     /// <summary>Parses a sidecar. Returns null if the content is null or invalid.</summary>

@@ -11,15 +11,16 @@ namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 internal static class SidecarRebuild
 {
     /// <summary>
-    /// The amount added to epochs, chosen to exceed the number of times that a node starts without registering.
+    /// The amount added to nonce epochs in a rebuilt sidecar. It allows for restarts whose epochs were never
+    /// registered.
     /// </summary>
     private const int EpochMargin = 8;
 
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <summary>
-    /// Builds a node's sidecar from the leader's. Returns null if the node missed a rollout step, because it may
-    /// rightly refuse a file ahead of its log and writer registry.
+    /// Builds a node's sidecar from the leader's. Returns null if the leader's is unreadable or the node missed a
+    /// rollout step. A node may rightly refuse a sidecar ahead of its log and writer registry.
     /// </summary>
     /// <param name="leaders">The leader's <c>keys.json</c>.</param>
     /// <param name="own">The node's last sidecar, if known.</param>

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>One execution of a node's process, from start to exit.</summary>
 internal sealed class NodeExecution
 {
     private readonly ChildProcess _process;

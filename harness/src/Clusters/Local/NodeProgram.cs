@@ -63,7 +63,6 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             ? this
             : With(GoRuntime.CoverVariable, folder);
 
-    /// <summary>Returns a copy with an additional environment variable.</summary>
     public NodeProgram With(string variable, string value) => new(path, registry, environment.SetItem(variable, value), time);
 
     /// <summary>

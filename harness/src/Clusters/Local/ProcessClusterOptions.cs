@@ -27,7 +27,6 @@ public sealed record ProcessClusterOptions
     /// <summary>The deliberate bug to enable in every node. A build that lacks it is rejected.</summary>
     public string? Defect { get; init; }
 
-    /// <summary>Further variables for every node.</summary>
     public ImmutableDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>

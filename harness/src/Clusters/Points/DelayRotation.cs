@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
 /// <summary>
-/// Injects sleeps at one node's instrumentation points. Arms every point once, to cover run-once code, then re-arms the
-/// least-hit points at a rate that limits sleeping to 30 % of the time.
+/// Injects sleeps at one node's instrumentation points. Every point is enabled once, to reach code that runs only once.
+/// The least-hit points are then re-enabled, limiting sleep to 30 % of the time.
 /// </summary>
 internal sealed class DelayRotation(NodePoints node, ImmutableArray<Point> points)
 {

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
 /// <summary>
-/// A node that exposes instrumentation points. Separate from <see cref="INode"/>, where an internal member would break
-/// proxies.
+/// A node that exposes instrumentation points. Separate from <see cref="INode"/>, because an internal member there
+/// would break dynamic proxies.
 /// </summary>
 internal interface IInstrumentedNode
 {

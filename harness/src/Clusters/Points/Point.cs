@@ -13,7 +13,6 @@ internal sealed record Point(int Id, PointSite Site, string Function, int LastLi
 
     public bool HandlesError { get; init; }
 
-    /// <summary>Whether the point marks a function entry.</summary>
     public bool IsEntry { get; init; }
 
     /// <summary>Whether the point marks a <c>case</c> clause.</summary>

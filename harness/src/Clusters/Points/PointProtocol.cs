@@ -22,7 +22,7 @@ internal static class PointProtocol
     public const int WordSize = sizeof(int), PassesWord = 19, FirstGate = 20;
 
     /// <summary>
-    /// The largest hit count. The suite changes only a word's lowest byte, so that nodes never see a torn write.
+    /// The largest hit count for an instrumentation point. It fits in one byte, so that nodes never see a torn write.
     /// </summary>
     public const int MaxHit = byte.MaxValue;
 

@@ -59,7 +59,9 @@ internal sealed class PointTable
 
     public static string HashLine(string line) => Hash(line.Trim(' ', '\t', '\r'))[..8];
 
-    /// <summary>The points of <c>FILE:FUNCTION:LABEL</c>, <c>FILE:FUNCTION</c> or <c>FILE:LINE</c>.</summary>
+    /// <summary>
+    /// Finds the instrumentation points named by <c>FILE:FUNCTION:LABEL</c>, <c>FILE:FUNCTION</c> or <c>FILE:LINE</c>.
+    /// </summary>
     public ImmutableArray<Point> Find(string name) =>
         name.Split(':') is [var file, var number] && int.TryParse(number, CultureInfo.InvariantCulture, out var line)
             ? Points.RemoveAll(point => point.Site.Line != line || point.Site.File != file)

@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LogFile : IDisposable
 {
-    /// <summary>How many of the last lines are kept in memory.</summary>
     public const int TailLines = 500;
 
     private readonly Lock _lock = new();

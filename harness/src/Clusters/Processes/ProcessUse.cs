@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>Reads a process's resource usage from <c>/proc</c>.</summary>
 internal static class ProcessUse
 {
     private const double TicksPerSecond = 100;

@@ -28,8 +28,8 @@ internal static class PowerCut
     }
 
     /// <summary>
-    /// Restores the volume's folders from the copied image, and returns whether the markers confirm the loss. Can be
-    /// rerun after an interruption.
+    /// Restores the volume's folders from the copied image. Returns whether the flushed test file survived and the
+    /// unflushed one was lost. Can be rerun after an interruption.
     /// </summary>
     public static async Task<bool> FinishAsync(string mount)
     {

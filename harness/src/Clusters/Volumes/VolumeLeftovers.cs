@@ -12,7 +12,10 @@ public static partial class VolumeLeftovers
     private const int Tries = 50;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Removes every volume of a suite that is gone; the files stay in the folders of its nodes. Returns how many there were.</summary>
+    /// <summary>
+    /// Removes the volumes of suite processes that have exited, and returns their count. The nodes' folders keep their
+    /// files.
+    /// </summary>
     public static async Task<int> RemoveAsync()
     {
         var mounted = await MountedAsync();
@@ -31,7 +34,6 @@ public static partial class VolumeLeftovers
             await FrozenDisk.ThawAsync(mount);
     }
 
-    /// <summary>Returns the path of a mount's backing image.</summary>
     internal static string ImageOf(string mount) => $"{mount}.img";
 
     /// <summary>

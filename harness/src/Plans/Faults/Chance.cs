@@ -12,7 +12,6 @@ public sealed class Chance(int nodes, SeededRandom random)
 {
     public int Nodes => nodes;
 
-    /// <summary>The number of Raft groups.</summary>
     public int Groups { get; init; } = 1;
 
     public SeededRandom Random => random;
@@ -31,6 +30,5 @@ public sealed class Chance(int nodes, SeededRandom random)
         return [.. ids.Take(Math.Max(1, (nodes - 1) / 2)).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>Picks a random duration between two bounds given in seconds.</summary>
     public TimeSpan Seconds(double least, double most) => random.Between(TimeSpan.FromSeconds(least), TimeSpan.FromSeconds(most));
 }

@@ -24,7 +24,6 @@ public sealed record Episode(ImmutableArray<EpisodePart> Parts, TimeSpan Afterma
     /// <summary>The portion of the episode's length that <see cref="Scale"/> does not change.</summary>
     public TimeSpan Fixed => IsWhole ? Length : Aftermath;
 
-    /// <summary>Creates an episode with a single fault.</summary>
     public static Episode Of(Fault fault, TimeSpan lasts, TimeSpan aftermath = default) => new([new EpisodePart(fault, TimeSpan.Zero, lasts)], aftermath);
 
     /// <summary>

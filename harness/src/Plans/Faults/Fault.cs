@@ -95,12 +95,13 @@ public abstract record Fault
     public virtual bool IsDueAfterCutover => false;
 
     /// <summary>
-    /// The concurrent stream of a swarm plan in which the fault runs: its group, except that partitions have their own.
+    /// The name of the fault sequence in which a swarm plan runs this fault. Each fault category has one concurrent
+    /// sequence, and partitions have their own.
     /// </summary>
     internal string Stream => Group == FaultGroup.Network && DisablesNodes ? "partition" : Group;
 
     /// <summary>
-    /// Whether the targets stay running and connected, which exempts the fault from rules that exclude all faults.
+    /// Whether the targets stay running and connected. Such a fault is allowed even where a rule excludes all faults.
     /// </summary>
     internal virtual bool IsHarmless => false;
 
@@ -160,8 +161,8 @@ public abstract record Fault
     public abstract Episode PlanEpisode(Chance chance);
 
     /// <summary>
-    /// Returns an episode that combines this fault with other requested ones, or null. It replaces the first ordinary
-    /// episode, and repeats if time allows.
+    /// Plans this fault together with other requested faults, or returns null. The combination replaces the fault's
+    /// first solo occurrence, and repeats if time allows.
     /// </summary>
     public virtual Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted) => null;
 
@@ -169,8 +170,8 @@ public abstract record Fault
     public virtual bool InEveryPlan => false;
 
     /// <summary>
-    /// The episode that follows every rollout step from <see cref="After"/> on, to expose damage that the step did.
-    /// Null for a fault that may be planned at any time.
+    /// Plans the injection of this fault that follows each rollout step, starting with <see cref="After"/>, to expose
+    /// the step's damage. Null if the fault may occur at any time.
     /// </summary>
     public virtual Episode? PlanBehindStep(Chance chance) => null;
 
@@ -183,7 +184,7 @@ public abstract record Fault
     internal virtual Task BeforeFirstStartAsync(ICluster cluster, CancellationToken cancellationToken) =>
         Task.CompletedTask;
 
-    /// <summary>Injects the fault. Returns a note for the timeline, or null.</summary>
+    /// <summary>Injects the fault. Returns a timeline note, or null.</summary>
     public abstract Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken);
 
     /// <summary>Heals the fault. Returns a note for the timeline, or null.</summary>

@@ -26,7 +26,6 @@ public sealed class FaultTrace
 
     public Fault Fault { get; }
 
-    /// <summary>The nodes that the fault targets.</summary>
     public IEnumerable<INode> Nodes => Fault.Nodes.Select(Scene.Node);
 
     /// <summary>All events recorded since the injection, from any source.</summary>

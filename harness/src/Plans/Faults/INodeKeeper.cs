@@ -11,7 +11,7 @@ public interface INodeKeeper
 
     /// <summary>
     /// Saves a node's sidecar for the checkers. Also saves a stopped node's disk, which may hold the last copy of some
-    /// log entries. Call this before destroying either, except through <see cref="TamperAsync"/>.
+    /// log entries. Call this before destroying the sidecar or disk, unless you use <see cref="TamperAsync"/>.
     /// </summary>
     Task NoteSidecarAsync(INode node, CancellationToken cancellationToken);
 
@@ -69,15 +69,19 @@ public interface INodeKeeper
     /// </summary>
     Task<bool> BringBackAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Whether the node runs and has a vote. While one does not, taking down another may cost the quorum.</summary>
+    /// <summary>
+    /// Checks whether the node is running and is a voter. Until then, stopping another node may lose the quorum.
+    /// </summary>
     bool IsBack(INode node) => node.State != NodeState.Stopped;
 
-    /// <summary>Whether the node stays down although no fault holds it, and every repair has failed.</summary>
+    /// <summary>
+    /// Checks whether every attempt to repair a stopped node has failed, although no fault keeps it down.
+    /// </summary>
     bool IsLost(INode node) => false;
 
     /// <summary>
-    /// Tries again to bring back the nodes whose last recovery failed, and returns the ids of those that are still not
-    /// back. Nodes that a fault keeps down are neither touched nor listed. Returns at once if there are none.
+    /// Retries the nodes whose last recovery failed, if any, and returns the ids of those still missing. Ignores nodes
+    /// that a fault keeps down.
     /// </summary>
     Task<ImmutableArray<string>> RecoverMissingAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(ImmutableArray<string>.Empty);

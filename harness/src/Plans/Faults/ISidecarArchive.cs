@@ -6,8 +6,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 public interface ISidecarArchive
 {
     /// <summary>
-    /// Waits up to a few seconds until the node has durably applied the entry that produced its newest sidecar. Does
-    /// not wait unless the node has had an earlier sidecar.
+    /// Waits a few seconds at most until the node has durably applied the entry behind its newest sidecar. Returns at
+    /// once if that is the node's first sidecar.
     /// </summary>
     Task SettleAsync(INode node, CancellationToken cancellationToken);
 
@@ -21,8 +21,8 @@ public interface ISidecarArchive
     void Forget(INode node);
 
     /// <summary>
-    /// Returns the newest archived sidecar that lacks an event which the node has applied, so that the node must refuse
-    /// it. Null if there is none.
+    /// Returns the newest archived sidecar that predates a change the node has applied, or null. The node must refuse
+    /// to start with it.
     /// </summary>
     SidecarCopy? Older(string node);
 }

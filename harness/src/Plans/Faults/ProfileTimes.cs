@@ -13,7 +13,7 @@ public static class ProfileTimes
     /// <summary>The election time that the fault durations of random plans assume.</summary>
     private static readonly TimeSpan PlannedElection = TimeSpan.FromSeconds(6);
 
-    /// <summary>The timeout of a wait that may include an election, and is at least <paramref name="least"/>.</summary>
+    /// <summary>Returns a timeout long enough for an election, and at least <paramref name="least"/>.</summary>
     public static TimeSpan ElectionTimeout(this NodeProfile profile, TimeSpan least) =>
         profile.ElectionTime * Elections > least ? profile.ElectionTime * Elections : least;
 

@@ -6,8 +6,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 public sealed record SidecarCopy(ulong AppliedIndex, byte[] Content)
 {
     /// <summary>
-    /// The run time at which the node was first known to have applied <c>AppliedIndex</c>. Null until then, since a
-    /// rebuilt sidecar is ahead of its store.
+    /// When the node was first seen to have applied <c>AppliedIndex</c>, relative to the run's start. Null until then:
+    /// a rebuilt sidecar can be ahead of its store.
     /// </summary>
     public TimeSpan? Applied { get; init; }
 }

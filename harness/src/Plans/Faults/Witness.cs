@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// </param>
 public sealed record Witness(WitnessMoment Moment, Func<FaultTrace, CancellationToken, Task<Observation>> ObserveAsync)
 {
-    /// <summary>Creates a witness from a synchronous check.</summary>
     public static Witness Of(WitnessMoment moment, Func<FaultTrace, Observation> observe) =>
         new(moment, (trace, _) => Task.FromResult(observe(trace)));
 }

@@ -55,7 +55,9 @@ public static class PlanFile
             ? plan
             : plan with { Version = Math.Max(plan.Version, Plan.CurrentVersion) };
 
-    /// <summary>Leaves out optional lists of the settings that are empty, so that an old plan is written as it was.</summary>
+    /// <summary>
+    /// Omits empty optional lists from the serialized settings, so that an old plan is written unchanged.
+    /// </summary>
     private static void OmitEmptySettings(JsonTypeInfo type)
     {
         if (type.Type != typeof(PlanSettings) && type.Type != typeof(Avoidance) && type.Type != typeof(SettingRow))

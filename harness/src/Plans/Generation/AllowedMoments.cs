@@ -19,7 +19,6 @@ internal sealed class AllowedMoments(PlanSettings settings)
             .Select(rule => rule.First == rule.Last ? rule with { Except = null } : rule),
     ];
 
-    /// <summary>The rollout steps of the plan.</summary>
     public ImmutableArray<string> Steps { get; } = settings.Unencrypted ? [] : RolloutAction.InOrder;
 
     /// <summary>Checks whether the fault can be scheduled anywhere in the plan.</summary>
@@ -37,8 +36,8 @@ internal sealed class AllowedMoments(PlanSettings settings)
         episode.Parts.All(part => !_rules.Exists(rule => rule.Selects(part.Fault) && rule.AppliesDuring(position)));
 
     /// <summary>
-    /// Finds an allowed position for an episode, or returns null. An episode that must not run after the rollout is
-    /// tied to the last rollout step that it may follow.
+    /// Schedules a fault episode at an allowed stage of the rollout, or returns null. If it may not run after the whole
+    /// rollout, it follows the latest step that permits it.
     /// </summary>
     public Episode? Place(Episode episode)
     {
@@ -55,7 +54,8 @@ internal sealed class AllowedMoments(PlanSettings settings)
         !_rules.Exists(rule => rule.Selects(fault) && rule.AppliesAfter(stepsDone));
 
     /// <summary>
-    /// Returns the counts of completed rollout steps at which a fault with this prerequisite step may run.
+    /// Returns the positions at which a fault may run if it must follow the step <c>after</c>. A position is the number
+    /// of completed rollout steps.
     /// </summary>
     private IEnumerable<int> Positions(string? after)
     {

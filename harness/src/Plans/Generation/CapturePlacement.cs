@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Chooses the faults during which disks are captured: a lagging follower before its snapshot install, one per phase
-/// from bootstrap on, then the least-captured fault kinds. Step times do not change.
+/// Chooses the faults during which disks are captured, without changing step times. A fault that forces a snapshot
+/// comes first. Next is one fault per phase from the key bootstrap on, then the least-captured kinds.
 /// </summary>
 internal static class CapturePlacement
 {
@@ -68,7 +68,7 @@ internal static class CapturePlacement
         return candidates;
     }
 
-    /// <summary>A fault that stops a node.</summary>
+    /// <summary>A node-stopping fault during which disks could be captured.</summary>
     /// <param name="Fault">Its id.</param>
     /// <param name="Phase">The number of rollout steps completed before it, excluding one that it overlaps.</param>
     private sealed record Candidate(string Fault, string Name, int Phase);

@@ -4,8 +4,9 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Interleaves fault episodes with rollout steps, keeping the given order where possible. Each episode runs after its
-/// prerequisite step; one tied to a step runs before the next step. A step runs alone if no episode may overlap it.
+/// Interleaves groups of faults with rollout steps, keeping the given order where possible. Each group runs after the
+/// step that it requires, and before the next step if it must follow directly. A step runs alone if no group may
+/// overlap it.
 /// </summary>
 internal static class EpisodeOrder
 {
@@ -47,8 +48,8 @@ internal static class EpisodeOrder
     }
 
     /// <summary>
-    /// Returns the index of the next episode to run alone, or -1 if a rollout step comes next. An episode tied to the
-    /// previous step runs even if the next step is due.
+    /// Chooses the next group of faults to run between rollout steps, or -1 to run a step. The group <c>bound</c> must
+    /// directly follow the previous step, so it runs even if the next step is due.
     /// </summary>
     private static int Choose(int bound, int free, bool isDue)
     {

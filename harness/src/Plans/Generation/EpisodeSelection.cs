@@ -30,7 +30,8 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         (settings.TimeLimit * PlannedShare) - StepWriter.WarmUp - (MeanRolloutDelay * RolloutAction.InOrder.Length);
 
     /// <summary>
-    /// Returns the episodes with the required ones first, since a run that falls behind schedule drops the last.
+    /// Chooses a plan's fault episodes. Required episodes come first, because a run that falls behind schedule skips
+    /// the final ones.
     /// </summary>
     public List<Episode> Select()
     {
@@ -54,7 +55,8 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     public static TimeSpan Cost(IEnumerable<Episode> episodes) => episodes.Aggregate(TimeSpan.Zero, (sum, episode) => sum + episode.Length + GapBefore(episode));
 
     /// <summary>
-    /// Returns the mean gap before an episode. It is halved for episodes pinned to a step, which affect only followers.
+    /// Returns the mean pause before a fault episode. Episodes that follow a rollout step get half, since they affect
+    /// only followers.
     /// </summary>
     public static TimeSpan GapBefore(Episode episode) => episode.Behind is null ? MeanGap : MeanGap / 2;
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 public static class FaultChoice
 {
     /// <summary>
-    /// The fraction of the remaining time to allocate. The rest is reserved for repeats and longer episodes.
+    /// The fraction of a plan's remaining time to fill with distinct faults. The rest is for repeats and longer faults.
     /// </summary>
     private const double Share = 0.8;
 
@@ -80,7 +80,8 @@ public static class FaultChoice
     private static bool SlowsWholeRun(Fault fault) => fault.NeedsVolumes || fault.WipesNodes;
 
     /// <summary>
-    /// Returns the names of the faults in combined episodes that must outlast an election, which find the most bugs.
+    /// Returns the faults that occur in combinations that must outlast an election. Such combinations find the most
+    /// bugs.
     /// </summary>
     private static HashSet<string> FindCombinedFaults(ImmutableArray<Fault> faults, Chance chance) =>
         [.. faults.Select(fault => fault.PlanTogether(chance, faults)).OfType<Episode>().Where(episode => episode.IsWhole).SelectMany(episode => episode.Parts).Select(part => part.Fault.Name)];

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Adds fault-free periods to a classic plan, long enough to distinguish an outage from an election before the next
-/// fault masks it. Uses no randomness, so a seed keeps its faults.
+/// Adds fault-free periods to a generated plan. Each is long enough to tell an outage from an election. No random
+/// numbers are drawn, so a seed still yields the same faults.
 /// </summary>
 internal static class QuietTimes
 {
@@ -33,9 +33,9 @@ internal static class QuietTimes
     }
 
     /// <summary>
-    /// Saves time in plans with workarounds by moving a follower-lag episode into the place of the fault-free period
-    /// after the last leader change. Outages still show, since the majority must commit hundreds of entries during the
-    /// lag.
+    /// Shortens a plan that uses workarounds. A fault that makes a follower lag is moved to replace the fault-free
+    /// period after the last leader change. Outages still show, since the majority must commit hundreds of entries
+    /// meanwhile.
     /// </summary>
     public static void MoveLagAfterLeaderChange(List<Slot> slots, PlanSettings settings)
     {

@@ -13,8 +13,7 @@ public sealed record PreparedCall(string Detail, Func<INode, TimeSpan, Cancellat
     public string Action { get; init; } = "";
 
     /// <summary>
-    /// Whether the call installs keys, so that it conflicts with another operator's call of the same step and only one
-    /// may take effect.
+    /// Whether the call installs keys. Of two such calls for the same rollout step, only one may take effect.
     /// </summary>
     public bool BringsKeys { get; init; }
 }

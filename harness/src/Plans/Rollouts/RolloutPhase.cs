@@ -13,8 +13,8 @@ public static class RolloutPhase
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.RotatedStorage, Phase.Phase2, Phase.RotatedRaft];
 
     /// <summary>
-    /// The phase that <paramref name="action"/>, one of <see cref="RolloutAction"/>, leads to if every step before it
-    /// was taken too; null for none.
+    /// Returns the phase that the <see cref="RolloutAction"/> <paramref name="action"/> starts, assuming that all
+    /// earlier steps ran. Returns null if it starts no phase.
     /// </summary>
     public static string? Of(string action) => RolloutAction.InOrder.IndexOf(action) switch
     {

@@ -15,7 +15,6 @@ public abstract class Scenario
     /// <summary>The name used on the command line.</summary>
     public abstract string Name { get; }
 
-    /// <summary>A one-line description of the scenario.</summary>
     public abstract string Summary { get; }
 
     /// <summary>The ids of the hazards and defects that the scenario can expose (spec §14).</summary>
@@ -37,7 +36,6 @@ public abstract class Scenario
     /// <summary>Adjusts the default cluster and load settings for this scenario.</summary>
     public virtual PlanSettings Settle(PlanSettings usual) => usual;
 
-    /// <summary>Adds the scenario's steps to the script.</summary>
     public abstract void Write(Script script);
 
     /// <summary>Checks whether all the scenario's faults and steps are possible with the settings.</summary>

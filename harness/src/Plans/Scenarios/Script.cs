@@ -26,17 +26,15 @@ public sealed class Script(int nodes, ulong seed)
 
     public SeededRandom Random { get; } = new(seed);
 
-    /// <summary>The seed itself, which chooses among a scenario's variants.</summary>
+    /// <summary>The plan's seed, which scenarios use to choose a variant.</summary>
     public ulong Seed { get; } = seed;
 
     public ImmutableArray<string> Everyone { get; } = [.. Clusters.NodeIds.All(nodes)];
 
     public ImmutableArray<Step> Steps => _plan.Steps;
 
-    /// <summary>The distinct names of the faults added so far.</summary>
     public ImmutableArray<string> Faults => PlanBuilder.ListFaults(Steps);
 
-    /// <summary>Delays the next step by the given number of seconds.</summary>
     public Script Pause(double seconds)
     {
         _next = _next with { Delay = _next.Delay + TimeSpan.FromSeconds(seconds) };

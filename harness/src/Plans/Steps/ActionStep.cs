@@ -22,6 +22,5 @@ internal abstract record ActionStep : Step
 
     internal TimeSpan Limit => Timeout ?? DefaultTimeout;
 
-    /// <summary>A description of the step for messages.</summary>
     internal abstract string Title { get; }
 }

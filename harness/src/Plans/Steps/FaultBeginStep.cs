@@ -7,6 +7,8 @@ public sealed record FaultBeginStep : Step
 {
     public required Fault Fault { get; init; }
 
-    /// <summary>Whether, when faults overlap, this one may disable one node more than the quorum tolerates.</summary>
+    /// <summary>
+    /// Whether this fault may cost the quorum when it overlaps others, by disabling one node too many.
+    /// </summary>
     public bool MayCostQuorum { get; init; }
 }

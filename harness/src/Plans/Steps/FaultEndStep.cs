@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>A step that heals a fault.</summary>
 public sealed record FaultEndStep : Step
 {
     /// <summary>The id of the <see cref="FaultBeginStep"/>.</summary>

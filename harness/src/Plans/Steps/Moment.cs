@@ -6,7 +6,6 @@ public enum Moment
     /// <summary>The cluster has lost its leader, as seen from a running node other than the former leader.</summary>
     Election,
 
-    /// <summary>A node has won an election.</summary>
     NewLeader,
 
     /// <summary>A follower that is behind the leader's compacted log hears from the leader again.</summary>

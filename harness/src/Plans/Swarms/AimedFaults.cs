@@ -12,7 +12,9 @@ internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
 {
     private const int MaxKinds = 3;
 
-    /// <summary>The possible probabilities of targeting an event. One is chosen for each event kind.</summary>
+    /// <summary>
+    /// The candidate probabilities that an event triggers a fault. One is drawn for each kind of event.
+    /// </summary>
     private static readonly double[] Shares = [0, 0.3, 0.6];
 
     /// <summary>How long before an admin call to inject a fault that should be active during it.</summary>

@@ -13,7 +13,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 internal sealed class Ending(Draft draft, SwarmOffer offer)
 {
     /// <summary>
-    /// The log entries to wait for after making a recovered node leader, so that it encrypts and serves data.
+    /// The number of log entries to wait for after a recovered node becomes leader, so that the node encrypts and
+    /// serves data.
     /// </summary>
     private const int Entries = 30;
 

@@ -15,11 +15,12 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
     /// <summary>The choices for a stream's maximum pause between faults, in seconds.</summary>
     private static readonly double[] Paces = [2, 4, 8];
 
-    /// <summary>The choices for the probability that a fault proceeds although it costs the quorum.</summary>
+    /// <summary>The probabilities of injecting a fault that would break the quorum. Each plan picks one.</summary>
     private static readonly double[] QuorumLossShares = [0, 0.1, 0.3];
 
     /// <summary>
-    /// The maximum episode length. Longer ones, such as a lag that is slow to force a snapshot, are skipped.
+    /// The time limit for one group of related faults. Groups expected to take longer, such as a slow forced snapshot,
+    /// are skipped.
     /// </summary>
     private static readonly TimeSpan LongestFault = TimeSpan.FromSeconds(8);
 
@@ -27,7 +28,8 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
     private static readonly TimeSpan LeastPause = TimeSpan.FromSeconds(0.2);
 
     /// <summary>
-    /// How far a stream may run ahead of delayed key operations, so that its faults still overlap them.
+    /// How far a fault schedule may run ahead of delayed encryption steps. The limit keeps faults and steps
+    /// overlapping.
     /// </summary>
     private static readonly TimeSpan MaxLead = TimeSpan.FromSeconds(1.5);
 
@@ -89,8 +91,8 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
         draft.Faults.FindAll(other => other.Fault.DisablesNodes && other.From < at + length && at < other.To);
 
     /// <summary>
-    /// Chooses a fault's targets, given the concurrent faults that disable nodes. Returns null if it must wait for
-    /// them.
+    /// Chooses a fault's targets. Returns null if the fault must wait for <c>rivals</c>, the concurrent faults that
+    /// disable nodes.
     /// </summary>
     private (ImmutableArray<string> Targets, bool MayCostQuorum)? ChooseTargets(Fault fault, List<DraftFault> rivals, TimeSpan at)
     {

@@ -44,8 +44,8 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
     private TimeSpan RetirementTime => draft.TimeOfEntries(SnapshotsToForget * (double)draft.Settings.Tuning.EntriesPerSnapshot);
 
     /// <summary>
-    /// Checks whether a fault must be sequenced with the rollout: it is an admin fault, is pinned to a step, or may
-    /// perform one.
+    /// Checks whether a fault must be ordered among the encryption rollout's steps. This holds for admin faults, and
+    /// for faults that must follow a step or may perform one.
     /// </summary>
     public static bool IsTiedToRollout(Fault fault) =>
         fault.MayTakeStep || fault.Group == FaultGroup.Admin || fault.PlanEpisode(new Chance(3, new SeededRandom(0))).Behind is not null;
@@ -112,8 +112,8 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
     }
 
     /// <summary>
-    /// Randomly adds a slow background rewrite, provided that none has followed the last storage key rotation. Returns
-    /// whether it did.
+    /// May add a slow background re-encryption to the plan, unless one already followed the last storage key rotation.
+    /// Returns whether it was added.
     /// </summary>
     private bool TryBeginRewrite()
     {

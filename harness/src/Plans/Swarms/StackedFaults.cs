@@ -4,18 +4,20 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Adds a pause or partition to a node that already has another fault. Independent streams rarely coincide on one node,
-/// and clock skew or a slow disk is often harmless while the node stays connected.
+/// Adds a pause or partition to a node that already has another fault. Such overlaps are rare by chance, and clock skew
+/// or a slow disk is often harmless while the node stays connected.
 /// </summary>
 internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
 {
     /// <summary>
-    /// The entries that the other nodes must commit before healing. A timed fault often ends before the isolated node
-    /// has missed any write.
+    /// The number of entries that the other nodes must commit before the fault is healed. A fixed duration often ends
+    /// before the isolated node misses a write.
     /// </summary>
     private const int Entries = 20;
 
-    /// <summary>The probability, per other fault category, of adding one of its faults to the same node.</summary>
+    /// <summary>
+    /// The probability of adding an overlapping fault to a node, drawn once for each other fault category.
+    /// </summary>
     private const double StreamShare = 0.75;
 
     /// <summary>

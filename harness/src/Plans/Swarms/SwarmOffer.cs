@@ -22,7 +22,7 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The workloads whose final reads cannot finish after a node's clock was far ahead. They get no clock faults.</summary>
     public ImmutableArray<string> NeedRightClocks { get; init; } = [];
 
-    /// <summary>The fault that restarts a node with the next KEK alone.</summary>
+    /// <summary>The fault that restarts a node with only the replacement KEK.</summary>
     public Fault? OnlyNextKek { get; init; }
 
     /// <summary>The fault that makes its target the leader.</summary>

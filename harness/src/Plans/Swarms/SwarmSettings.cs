@@ -19,7 +19,8 @@ public static class SwarmSettings
     private const int BulkyRate = 60, BulkySize = 40_000;
 
     /// <summary>
-    /// The first seed of nightly runs, which get newer faults and settings. Lower seeds keep their released plans.
+    /// The lowest seed whose plan may use newer faults and settings; nightly runs start here. Lower seeds give the same
+    /// plans as in earlier releases.
     /// </summary>
     private const ulong FirstExtendedSeed = 10_000;
 
@@ -29,8 +30,9 @@ public static class SwarmSettings
     private static readonly (int Rate, int ValueSize)[] Loads = [(250, 0), (150, 0), (150, 0), (150, 300), (100, 1_000), (40, 5_000)];
 
     /// <summary>
-    /// The choices of snapshot interval and log retention. With a short log, a snapshot can mask a lagging node's
-    /// errors. The last two disable compaction, so nodes must repair their logs and the disks keep all evidence.
+    /// The choices of snapshot interval and log retention. With a short log, a snapshot can hide a lagging node's
+    /// errors. The last two choices disable compaction, so nodes must repair their logs and the disks keep all
+    /// evidence.
     /// </summary>
     private static readonly (int SnapshotCount, int CatchUp)[] Logs =
         [(64, 16), (64, 16), (100, 16), (200, 50), (500, 100), (100_000, 100), (100_000, 100)];
@@ -168,7 +170,6 @@ public static class SwarmSettings
             .Select(fault => fault.Name);
     }
 
-    /// <summary>Returns a random subset of 1 to <c>most</c> items.</summary>
     internal static List<T> PickSubset<T>(IEnumerable<T> items, int most, SeededRandom random)
     {
         var all = items.ToList();

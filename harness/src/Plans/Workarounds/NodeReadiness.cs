@@ -14,8 +14,8 @@ internal sealed class NodeReadiness(FaultScene scene, Func<string, bool> isHurt)
     private static readonly TimeSpan LeastTimeout = TimeSpan.FromSeconds(12);
 
     /// <summary>
-    /// How long to wait for the nodes before pausing the clients. During another fault the wait ends here, since the
-    /// nodes may never become ready.
+    /// How long to wait for the nodes before pausing the clients. If another fault is active, the wait is abandoned
+    /// instead, since the nodes may never become ready.
     /// </summary>
     private static readonly TimeSpan TimeoutUnderLoad = TimeSpan.FromSeconds(2);
 

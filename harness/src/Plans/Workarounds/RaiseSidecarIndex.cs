@@ -14,7 +14,10 @@ namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 /// </summary>
 internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSidecarIndex)
 {
-    /// <summary>The lowest sidecar index seen for each key state, which is the index of that key change.</summary>
+    /// <summary>
+    /// Maps each key state to the lowest applied index seen with it in a sidecar. That index is the entry that produced
+    /// the state.
+    /// </summary>
     private readonly ConcurrentDictionary<KeyState, ulong> _changes = new();
 
     /// <summary>
@@ -46,7 +49,8 @@ internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSide
     }
 
     /// <summary>
-    /// Records a workaround failure if the refusing node took a new snapshot before its startup check ran.
+    /// Handles a node's refusal to start. Records the workaround as failed if the node took a newer snapshot during
+    /// startup.
     /// </summary>
     public override async Task AfterRefusalAsync(INode node, CancellationToken stop)
     {

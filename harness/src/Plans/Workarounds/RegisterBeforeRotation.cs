@@ -15,8 +15,8 @@ internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.Regi
     private readonly HashSet<uint> _done = [];
 
     /// <summary>
-    /// Forbids restarts between a storage key rotation and the moment when every node has applied its writer
-    /// registration, which startup looks for in the local store.
+    /// Forbids restarts after a storage key rotation until every node has applied its writer registration. A starting
+    /// node looks for that registration in its local store.
     /// </summary>
     public override AvoidedFault Fallback => new(AvoidedFault.Restarts)
     {

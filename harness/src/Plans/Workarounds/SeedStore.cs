@@ -12,8 +12,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// Gives joining nodes a store with only writer registry rows, for every id and key of the run, so that they pass the
-/// startup check. The build under test creates it before the cluster starts; the first snapshot replaces it.
+/// Workaround: gives joining nodes a store that registers every node under every key, so they pass the startup check.
+/// The tested build creates this store before the cluster starts. A node's first snapshot replaces it.
 /// </summary>
 internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
 {
@@ -60,8 +60,8 @@ internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
     }
 
     /// <summary>
-    /// Installs the seed store and sidecar on a joining node. Raises the epochs, because the seed bypasses the node's
-    /// own epoch check.
+    /// Installs the prepared store and sidecar on a joining node. Raises the nonce epochs, because that store bypasses
+    /// the node's check against epoch reuse.
     /// </summary>
     public override async Task BeforeJoinAsync(RebuiltSidecar sidecar)
     {

@@ -29,8 +29,8 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
         Task.WhenAll(Enumerable.Range(1, Run.Cluster.Groups).Select(group => WatchGroupAsync(group, stop)));
 
     /// <summary>
-    /// Waits for all nodes to catch up before a snapshot-forcing fault, during which a stall could not be fixed.
-    /// Skipped for scenarios and swarm plans, whose timing is deliberate.
+    /// Waits for all nodes to catch up before a fault that forces a snapshot, because a stalled follower cannot be
+    /// helped during that fault. Scenarios and swarm plans skip the wait to keep their timing.
     /// </summary>
     public override async Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop)
     {

@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
-/// <summary>The plan, cluster and services available to a workaround during a run.</summary>
 internal sealed record WorkaroundContext(Plan Plan, ICluster Cluster, IClusterControl Control, TimeProvider Time)
 {
     /// <summary>Adds an event to the timeline, given its kind, name, nodes and fields.</summary>

@@ -24,7 +24,7 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>Whether a node that joins a cluster with keys needs <see cref="BeforeJoinAsync"/>.</summary>
     public virtual bool PreparesNewcomers => false;
 
-    /// <summary>The fault exclusion that takes over if the build rejects the workaround.</summary>
+    /// <summary>The faults to exclude instead if the build rejects this workaround.</summary>
     public virtual AvoidedFault? Fallback => null;
 
     public bool IsRefused { get; private set; }
@@ -45,7 +45,6 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>Checks whether a swarm plan may choose the fault.</summary>
     public virtual bool Allows(Fault fault) => true;
 
-    /// <summary>Estimates the time that the workaround adds to a fault.</summary>
     public virtual TimeSpan EstimateDelay(Fault fault) => TimeSpan.Zero;
 
     /// <summary>Adjusts a scenario's settings so that its faults need not be excluded.</summary>
@@ -82,7 +81,9 @@ internal abstract class WorkaroundHooks(string name)
     public virtual Task BeforeStorageKeyAsync(uint key, INode leader, TimeSpan timeout, CancellationToken stop) =>
         Task.CompletedTask;
 
-    /// <summary>Runs on a stopped node whose files no fault has changed, possibly several times for a start.</summary>
+    /// <summary>
+    /// Called before starting a node whose files no fault has changed. It may be called several times per start.
+    /// </summary>
     public virtual Task BeforeStartAsync(INode node, Func<INode, bool> hasOwnFiles, CancellationToken stop) =>
         Task.CompletedTask;
 

@@ -18,7 +18,9 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
     /// <summary>The typical time for the leader to reconnect to a restarted node.</summary>
     private static readonly TimeSpan RedialTime = TimeSpan.FromSeconds(3);
 
-    /// <summary>The number of node starts and key changes so far, each of which requires a new write.</summary>
+    /// <summary>
+    /// The number of node starts and key changes so far. After each, the nodes must apply a new write before a restart.
+    /// </summary>
     private int _changes;
 
     /// <summary>The value that <c>_changes</c> had when all nodes last applied a write.</summary>

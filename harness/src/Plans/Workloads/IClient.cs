@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
-/// <summary>The client of one process: one connection, one operation at a time, no retries.</summary>
+/// <summary>
+/// The client of one Jepsen process. It performs one operation at a time, and must not retry a write that may have
+/// taken effect.
+/// </summary>
 public interface IClient : IAsyncDisposable
 {
     /// <summary>False once the connection is lost: every further operation would fail.</summary>

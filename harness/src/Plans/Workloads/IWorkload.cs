@@ -56,7 +56,7 @@ public interface IWorkload : IDisposable
     /// <summary>Reports an operation's outcome to the generator.</summary>
     void Completed(Invocation invocation, Completion completion);
 
-    /// <summary>One read for each key that was ever used.</summary>
+    /// <summary>Returns the final reads, which usually cover every key that was used.</summary>
     ImmutableArray<Invocation> ReadEverything();
 
     /// <summary>Creates a client for one node. It connects on first use.</summary>

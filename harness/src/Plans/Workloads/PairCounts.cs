@@ -21,7 +21,9 @@ internal static class PairCounts
 
     public static string Met(string workload) => $"{workload}.pairs-met";
 
-    /// <summary>The counts of each workload that had an acknowledged write.</summary>
+    /// <summary>
+    /// Reads the counts of writes, overlapping writes and request pairs for each workload with an acknowledged write.
+    /// </summary>
     public static IEnumerable<(string Workload, long Writes, long Overlapping, long Pairs, long Met)> Read(
         RunVerdict? verdict) =>
         from result in verdict?.Results ?? []

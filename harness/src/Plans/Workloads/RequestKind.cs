@@ -8,7 +8,6 @@ public sealed record RequestKind(ImmutableArray<string> Commands)
 {
     public string Name => Commands[0];
 
-    /// <summary>Whether the request may modify data.</summary>
     public bool Writes { get; init; }
 
     /// <summary>

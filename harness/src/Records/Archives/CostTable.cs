@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Stores and reads cost reports in the archive's <c>costs</c> table.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class CostTable
 {

@@ -64,8 +64,8 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
             UntestedReason.Avoided, name, $"a known issue prevented it in {outcome.Run.Name}, with {outcome.Cluster}");
 
     /// <summary>
-    /// Returns a coverage gap for each scenario that skipped faults to avoid known issues. The gaps are marked as
-    /// waived, since only runs with waived faults are selected.
+    /// Returns a waived coverage gap for each scenario that skipped faults to avoid known issues. Only runs whose
+    /// skipped faults were waived are considered.
     /// </summary>
     private static IEnumerable<CampaignGap> FindLostScenarios(IEnumerable<CampaignOutcome> outcomes) =>
         from outcome in outcomes

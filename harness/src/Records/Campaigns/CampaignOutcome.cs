@@ -25,7 +25,7 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>How the violations of this run compare with a base build.</summary>
     public BuildComparison? Comparison { get; init; }
 
-    /// <summary>The checks that the campaign's runs completed on the same kind of cluster.</summary>
+    /// <summary>The checks that any of the campaign's runs decided on the same kind of cluster as this run.</summary>
     internal DecidedChecks Elsewhere { get; init; } = DecidedChecks.None;
 
     /// <summary>
@@ -47,15 +47,15 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
         Elsewhere = Elsewhere,
     };
 
-    /// <summary>Whether the checkers found violations, accepted or not.</summary>
+    /// <summary>Whether any violation was found, even an accepted one.</summary>
     internal bool HasViolations => Judgement?.Verdict == Verdict.Invalid;
 
     internal IEnumerable<Untested> NotTested => Judgement?.NotTested ?? [];
 
     /// <summary>
-    /// Whether retrying the run could give a conclusive verdict. Retries cannot help with missing features, quarantined
-    /// checks, node stops of unproven cause, or a bug that the run aimed to trigger. If another known bug prevented
-    /// checks, the run is retried only while the campaign needs them.
+    /// Whether a retry could give a conclusive verdict. It cannot if the obstacle is a missing feature, a quarantined
+    /// check, a node stop of unproven cause, or the bug that the run targets. If another known bug prevented checks, a
+    /// retry is worthwhile only while the campaign still needs those checks.
     /// </summary>
     internal bool IsWorthRepeating
     {
@@ -72,7 +72,7 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
         }
     }
 
-    /// <summary>Whether the campaign would pass a run of this plan if all its causes were accepted.</summary>
+    /// <summary>Checks whether a run would pass the campaign if all its violations were accepted.</summary>
     public bool IsTestedBy(RunVerdict run) => (Policy with { Elsewhere = Elsewhere with { AllowsGaps = false } })
         .Decide(run, ComparisonResult.NoWorseButUntested)
         is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };

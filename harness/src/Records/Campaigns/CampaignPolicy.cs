@@ -23,7 +23,8 @@ internal static class CampaignPolicy
     ];
 
     /// <summary>
-    /// Annotates each attempt that has violations with the checks completed by attempts on the same kind of cluster.
+    /// Annotates each run attempt that has violations with the checks that were conclusive in any attempt on the same
+    /// kind of cluster.
     /// </summary>
     public static ImmutableArray<CampaignOutcome> AddDecidedElsewhere(Campaign campaign, ImmutableArray<CampaignOutcome> attempts)
     {

@@ -22,7 +22,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>Every attempt, in the order of time.</summary>
     public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes);
 
-    /// <summary>The attempt that counts, for each run that was carried out.</summary>
+    /// <summary>For each executed run, the attempt whose outcome counts toward the campaign's verdict.</summary>
     public ImmutableArray<CampaignOutcome> Final { get; } =
         CampaignPolicy.SelectFinal(CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes));
 
@@ -73,7 +73,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>Whether every run ended in a suite error without a verdict.</summary>
     public bool IsFailure => !Final.IsEmpty && Final.All(outcome => outcome.Judgement is null);
 
-    /// <summary>The distinct coverage situations reached by any run.</summary>
+    /// <summary>The distinct combinations of rollout phase, cluster event and faults that the runs reached.</summary>
     internal IEnumerable<Situation> Situations => Outcomes.SelectMany(outcome => outcome.Judgement?.Situations ?? []).Distinct();
 
     /// <summary>The features, faults and checks that no run tested.</summary>

@@ -25,7 +25,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     private readonly CampaignTimes _times = new();
     private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
 
-    /// <summary>The maximum number of concurrent runs. An inconclusive run is always retried alone.</summary>
+    /// <summary>The maximum number of concurrent runs. Retries of inconclusive runs execute alone.</summary>
     public int Jobs { get; init; } = 1;
 
     /// <summary>Whether an undecided run gets a second attempt.</summary>

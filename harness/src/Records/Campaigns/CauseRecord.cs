@@ -28,8 +28,8 @@ internal sealed record CauseRecord(string What, string Mechanism)
     private bool IsAccepted => Known is not null && NotAccepted.IsEmpty;
 
     /// <summary>
-    /// Checks whether this failure cause repeats one from the baseline campaign. An unaccepted cause does not repeat
-    /// one that was accepted under a known issue that is still listed.
+    /// Checks whether this failure also occurred in the baseline campaign. An unaccepted failure counts as new if the
+    /// earlier one was accepted under an issue that is still listed.
     /// </summary>
     public bool IsRecurrenceOf(CauseRecord earlier, Campaign campaign)
     {

@@ -14,7 +14,6 @@ internal sealed record FixedBug(string Id, string Reason)
     /// <summary>The scenario that tests the bug; null if a request file does, or nothing.</summary>
     public string? Scenario { get; init; }
 
-    /// <summary>The source locations related to the bug.</summary>
     public ImmutableArray<string> Source { get; init; } = [];
 
     /// <summary>The requests and replies that went wrong.</summary>

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>The flags and admin calls of a build that the suite does not know. Each is a gap of a campaign.</summary>
+/// <summary>
+/// Finds a build's flags and admin calls that the suite does not know, so that campaigns can report them as untested.
+/// </summary>
 internal static class NewFeatures
 {
     private const string FlagPrefix = "flag:";

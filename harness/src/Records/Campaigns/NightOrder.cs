@@ -6,17 +6,18 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>Schedules a campaign that has more runs than time, so that no kind of run is starved.</summary>
 public static class NightOrder
 {
-    /// <summary>The part of the time that generated plans get. Scenarios have the rest.</summary>
+    /// <summary>The fraction of campaign time given to generated plans. Scenarios get the rest.</summary>
     private const double GeneratedShare = 0.65;
 
     /// <summary>
-    /// The reduced time share of generated plans, used until every scenario has run once (most probes exist only in
-    /// scenarios), or when all remaining plans risk a recurring failure.
+    /// A lower fraction of campaign time for generated plans. Applies until every scenario has run, because most probes
+    /// exist only in scenarios. Also applies if all remaining plans risk a recurring failure.
     /// </summary>
     private const double ReducedShare = 0.25;
 
     /// <summary>
-    /// The time share up to which high-contention (dense) runs take priority, since they find the most bugs per second.
+    /// High-contention runs take priority until they have used this fraction of the time, because they find bugs
+    /// fastest.
     /// </summary>
     private const double DenseShare = 0.2;
 
@@ -41,8 +42,8 @@ public static class NightOrder
     }
 
     /// <summary>
-    /// Prioritizes runs with a fault, step or workload that is still untested. A scenario is promoted only for features
-    /// that a run has missed or no generated plan has.
+    /// Moves runs with an untested fault, step or workload to the front. Scenarios move up only for features that were
+    /// already attempted, or that no generated plan has.
     /// </summary>
     internal static IEnumerable<CampaignRun> UntestedFirst(
         List<CampaignRun> candidates, List<CampaignOutcome> outcomes, List<CampaignRun> running)

@@ -24,7 +24,7 @@ public sealed class RunUnderWay(CampaignFolder folder)
     }
 
     /// <summary>
-    /// Appends one run that has a verdict but no journal entry to the journal. Interrupted runs are left to be rerun.
+    /// Adds one finished but unrecorded run to the campaign's journal. Interrupted runs are left to be rerun.
     /// </summary>
     /// <returns>That run, which may not be archived yet; null if none remains.</returns>
     /// <exception cref="StoreException">Another process writes the journal.</exception>

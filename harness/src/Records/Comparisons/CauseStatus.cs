@@ -15,7 +15,6 @@ public enum CauseStatus
     /// <summary>The candidate should fix the cause but still has it.</summary>
     NotFixed,
 
-    /// <summary>The comparison is inconclusive.</summary>
     Undecided,
 
     /// <summary>The cause occurs only on the base.</summary>
@@ -27,6 +26,9 @@ public enum CauseStatus
     /// <summary>The cause is known or rare, and occurred on the base under another plan.</summary>
     SharedElsewhere,
 
-    /// <summary>The cause is accepted, and is either too rare to compare or unreachable on the base.</summary>
+    /// <summary>
+    /// The failure is an accepted known issue. It is too rare to compare, unreachable on the base build, or a one-off
+    /// effect of a race that the base shares.
+    /// </summary>
     Accepted,
 }

@@ -6,12 +6,12 @@ namespace Elastickv.Jepsen.Harness.Records.Costs;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum BudgetStatus
 {
-    /// <summary>The whole interval is within the budget.</summary>
+    /// <summary>The measurement's whole confidence interval is within the budget.</summary>
     Kept,
 
-    /// <summary>The interval includes the limit.</summary>
+    /// <summary>The measurement's confidence interval straddles the budget.</summary>
     Unresolved,
 
-    /// <summary>The whole interval exceeds the budget.</summary>
+    /// <summary>The measurement's whole confidence interval exceeds the budget.</summary>
     Exceeded,
 }

@@ -26,7 +26,6 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
 
     public int Version { get; init; } = 1;
 
-    /// <summary>The commit of the candidate, if it is known.</summary>
     public string? Commit { get; init; }
 
     /// <summary>The number of benchmark rounds. Each round measures both clusters twice under every load.</summary>
@@ -41,7 +40,8 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     public string? Failure { get; init; }
 
     /// <summary>
-    /// Whether, in a failed measurement, the candidate had exceeded a budget or was the only cluster to fail.
+    /// Whether a failed benchmark points to the candidate build: it had exceeded a performance limit, or only its
+    /// cluster failed.
     /// </summary>
     public bool Suspect { get; init; }
 

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Records.Judging;
 /// </summary>
 internal static class FullStore
 {
-    /// <summary>How long before the suite notices it the space may have run out, in nanoseconds.</summary>
+    /// <summary>The assumed delay, in nanoseconds, between the disk filling up and the suite noticing.</summary>
     private const long Margin = 5_000_000_000;
 
     /// <summary>Makes every finding inconclusive that is not known to precede a <see cref="StoreFull"/> event.</summary>

@@ -13,8 +13,8 @@ internal sealed record IssueReference(string Id, string Link)
     public IssueDescription? Description => IssueDescription.Find(Link);
 
     /// <summary>
-    /// The pointer to print in a terminal: the <c>explain</c> command for a shipped issue, whose manual path may not
-    /// exist locally, and otherwise the link.
+    /// Tells a terminal user where to read about the issue. Built-in issues give the <c>explain</c> command, since the
+    /// manual may not be installed. Others give their link.
     /// </summary>
     public string Lookup => Description is null ? Link : $"see elastickv-jepsen explain {Id}";
 

@@ -148,8 +148,8 @@ public sealed record KnownIssue(string Id, string Link)
         && Matches(After, cause.After ?? "");
 
     /// <summary>
-    /// Checks whether the <c>Message</c> pattern matches a finding only as suite release f87a7f5 worded it. All
-    /// findings of the failure mode are tried, since that release may have ordered them differently.
+    /// Checks whether the <c>Message</c> pattern matches only a finding's old wording, from suite release f87a7f5.
+    /// Tries every finding of the same failure mode, since that release may have listed a different one first.
     /// </summary>
     internal bool UsesOldWording(Cause cause) => Message is not null && Pattern(Message) is var pattern
         && cause.Parts.Where(part => part.Mechanism == MechanismCatalogue.NameIn(cause.Signature ?? ""))

@@ -63,8 +63,8 @@ public static class KnownIssueDraft
     }
 
     /// <summary>
-    /// Returns a key that distinguishes bugs: the cause's signature, plus its diagnosis if the signature covers several
-    /// kinds of incorrect step.
+    /// Returns a string that tells bugs apart: the failure's signature. For wrongly executed requests, which can share
+    /// a signature, the diagnosis is appended.
     /// </summary>
     internal static string Identify(Cause cause) =>
         cause.Parts.Any(part => part.Steps is not null)

@@ -19,7 +19,10 @@ internal static class LawfulEntry
     private static readonly JsonSerializerOptions Readable =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>The entry to paste for a new cause that is only an unlisted error; null for any other cause.</summary>
+    /// <summary>
+    /// Suggests a known-issue entry that declares an unrecognized error harmless. Returns null unless the cause is new
+    /// and consists only of that error.
+    /// </summary>
     public static string? Suggest(Cause cause) =>
         cause is { Known: null, Consequences.IsEmpty: true, First.Kind: MechanismCatalogue.KeepsFailing }
         && cause.First.Subject is { } pattern
@@ -38,7 +41,10 @@ internal static class LawfulEntry
         && issue.Breaks.IsEmpty
         && issue.Explanations.All(explanation => explanation is LawfulErrorExplanation);
 
-    /// <summary>Expands shorthand <c>lawful-error</c> entries in place into full known issues.</summary>
+    /// <summary>
+    /// Expands shorthand <c>lawful-error</c> entries, which declare an error message acceptable, into full known issues
+    /// in place.
+    /// </summary>
     public static void CompleteAll(JsonNode? entries)
     {
         foreach (var entry in ListItems(entries).OfType<JsonObject>())

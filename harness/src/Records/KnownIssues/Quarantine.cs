@@ -36,7 +36,10 @@ public sealed record Quarantine
     /// <summary>The scenarios to which the quarantine applies; empty for any.</summary>
     public ImmutableArray<string> Scenarios { get; init; } = [];
 
-    /// <summary>Whether a checker may be quarantined. Those of cleartext and nonces, for example, may not.</summary>
+    /// <summary>
+    /// Checks whether a known issue may set a checker's violations aside. The cleartext and nonce checkers, for
+    /// example, always count.
+    /// </summary>
     public static bool CanName(string checker) => !NeverQuarantined.Contains(checker);
 
     internal bool AppliesTo(Plan plan, ImmutableArray<RunEvent> timeline) =>

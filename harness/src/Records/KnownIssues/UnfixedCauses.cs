@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 internal static class UnfixedCauses
 {
     /// <summary>
-    /// Labels the new failure causes that are regressions of fixed bugs; they still count as new. Since many bugs share
-    /// a signature, it identifies them by rechecking the run with the fixed bugs listed.
+    /// Labels failures that are regressions of fixed bugs; they still count as new. Rechecks the run with the fixed
+    /// bugs treated as known, because many bugs share a failure signature.
     /// </summary>
     /// <param name="verdict">The result without the entries of fixed bugs.</param>
     /// <param name="fixedBugs">Those entries.</param>

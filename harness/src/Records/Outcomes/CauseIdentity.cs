@@ -9,7 +9,6 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CauseIdentity(string Mechanism, string? Signature)
 {
-    /// <summary>Whether a known issue covers the cause.</summary>
     public bool IsKnown { get; init; }
 
     public string Name => Signature ?? Mechanism;
@@ -37,7 +36,8 @@ public sealed record CauseIdentity(string Mechanism, string? Signature)
         name == Mechanism || name == Name || Name.StartsWith($"{name}: ", StringComparison.Ordinal);
 
     /// <summary>
-    /// Checks whether another run's cause is the same. A known issue does not reproduce a similar new cause.
+    /// Checks whether another run failed for the same cause. If this cause is new, a cause covered by a known issue
+    /// never matches.
     /// </summary>
     public bool IsReproducedBy(CauseIdentity other) => (IsKnown || !other.IsKnown)
         && (Signature is null || other.Signature is null ? Mechanism == other.Mechanism : Signature == other.Signature);

@@ -12,9 +12,11 @@ public enum ComparisonResult
 
     Undecided,
 
-    /// <summary>The candidate is no worse, and one of its runs decided every check.</summary>
+    /// <summary>The candidate build is no worse than the base, and one of its runs had no inconclusive check.</summary>
     NoWorse,
 
-    /// <summary>The candidate is no worse, but none of its runs decided every check.</summary>
+    /// <summary>
+    /// The candidate build is no worse than the base, but each of its runs had an inconclusive check.
+    /// </summary>
     NoWorseButUntested,
 }

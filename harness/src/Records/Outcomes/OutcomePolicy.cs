@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// Derives a run's exit code from its checker results. Uses only <c>verdict.json</c>, so a stored run or campaign
-/// always gets the same outcome.
+/// Derives a run's exit code from its checker results and any comparison with a base build. It needs no raw evidence,
+/// so stored runs get the same outcome.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OutcomePolicy
@@ -101,8 +101,8 @@ public sealed record OutcomePolicy
     }
 
     /// <summary>
-    /// Checks whether prevented checks may be reported as not tested. A quarantined check always needs another run,
-    /// since its violations are unexplained.
+    /// Checks whether checks blocked by a known bug may be reported as not tested. A quarantined check has unexplained
+    /// violations, so another run must decide it.
     /// </summary>
     private bool MayStayUntested(RunOutcome found) => Elsewhere.AllowsGaps && found.NewCauses.IsEmpty
         && !found.Undecided.Any(check =>

@@ -2,7 +2,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>The reason for a run's verdict and exit code.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum OutcomeReason
 {

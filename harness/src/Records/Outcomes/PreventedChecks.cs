@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// Identifies the checks that accepted bugs made inconclusive. A bug that causes an outage excuses events that never
-/// happened; one that fails requests excuses only unserved clients. No bug excuses unreadable evidence, checker limits
-/// or suite errors.
+/// Identifies the checks that accepted bugs made inconclusive. An outage explains why expected events did not happen.
+/// Failed requests explain only why clients were not served. No bug excuses unreadable evidence, checker limits or
+/// suite errors.
 /// </summary>
 /// <param name="causes">The bugs that are proven to have shown in the run.</param>
 internal sealed class PreventedChecks(IEnumerable<Cause> causes)
@@ -15,7 +15,9 @@ internal sealed class PreventedChecks(IEnumerable<Cause> causes)
 
     private readonly List<Cause> _causes = [.. causes];
 
-    /// <summary>Whether a node stopped with the error of a known issue, but no capture proves that issue.</summary>
+    /// <summary>
+    /// Checks whether a node stopped with a known issue's error, but no disk capture confirms that issue as the cause.
+    /// </summary>
     public static bool IsUnprovenStop(Finding doubt) =>
         doubt.Is(CoverageKinds.MostlyExcused) && doubt is { Issue: null, Node: not null };
 
@@ -40,8 +42,9 @@ internal sealed class PreventedChecks(IEnumerable<Cause> causes)
     }
 
     /// <summary>
-    /// Checks whether <c>cause</c> is a node stop that clearly began after the inconclusive finding. Returns false for
-    /// stalls and halts, which may be noticed late, and for the finding's own node, whose damage may be older.
+    /// Checks whether <c>cause</c> is a node exit that clearly happened after the inconclusive finding. Stalls and
+    /// halts do not count, since they may be noticed late. Nor does an exit of the finding's own node, whose damage may
+    /// be older.
     /// </summary>
     private static bool BeganAfter(Cause cause, Finding doubt) =>
         MechanismCatalogue.DisruptionOf(cause.Mechanism) == Disruption.Stop

@@ -45,6 +45,8 @@ public sealed record RunOutcome(OutcomeReason Reason)
     internal bool IsPrevented =>
         IsCutShort || Reason is OutcomeReason.PreventedByKnownIssue or OutcomeReason.DecidedElsewhere;
 
-    /// <summary>Whether a known bug prevented checks that its campaign lists as not tested.</summary>
+    /// <summary>
+    /// Whether a known bug prevented some of the run's checks. The campaign lists those checks as not tested.
+    /// </summary>
     internal bool IsCutShort { get; init; }
 }

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Replay;
 
-/// <summary>Formats descriptions of the build under test.</summary>
 public static class SubjectText
 {
     /// <summary>The binary or image, with its digest and commit where they are known.</summary>

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>Formats an event's time and nodes for reports.</summary>
 internal static class EventText
 {
     public static string Time(RunEvent happened) => string.Create(CultureInfo.InvariantCulture, $"{happened.Time / 1e9,6:0.00} s");

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Plans.Expectations;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The result of checking one of a scenario's expectations.</summary>
 /// <param name="Verdict">
 /// The worst verdict of its checkers. <see cref="Status"/> also reflects whether it was tested.
 /// </param>
@@ -135,7 +134,7 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         : !result.Looked.IsEmpty && result.Looked.Values.All(count => count == 0);
 
     /// <summary>
-    /// Returns the items that a checker left untested, omitting inapplicable items and exclusions that removed no
+    /// Returns what a checker left untested. Omits items that do not apply, and known-issue exclusions that removed no
     /// planned fault.
     /// </summary>
     private static IEnumerable<Untested> Gaps(CheckResult result) => result.NotTested.Where(untested => untested.Reason switch

@@ -2,7 +2,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The result of a scenario's expectation.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum ExpectationStatus
 {

@@ -57,8 +57,8 @@ internal static class KnownIssueSection
         .Select(places => string.Join(", ", places));
 
     /// <summary>
-    /// Checks whether all unaccepted causes are already attributed to listed bugs, so that near-miss hints would
-    /// mislead.
+    /// Checks whether the run has unaccepted failure causes and all are attributed to listed bugs. Hints about similar
+    /// issues would then mislead.
     /// </summary>
     private static bool IsAllNamed(RunVerdict verdict) =>
         verdict.Causes.RemoveAll(cause => cause.Known is not null) is [_, ..] open

@@ -152,7 +152,8 @@ public static class RunDigest
     }
 
     /// <summary>
-    /// Lists the evidence that known issues explained, except findings, which each issue's line already counts.
+    /// Lists the evidence that known issues excused. Omits findings, which are already counted on each issue's own
+    /// line.
     /// </summary>
     private static IEnumerable<string> FindExcused(RunVerdict verdict) => KnownIssueSection.Excused(verdict with
     {

@@ -26,7 +26,7 @@ public sealed record CampaignCard(string Id, string Name, string Shard, DateTime
     /// <param name="Error">Why it failed.</param>
     public sealed record Run(string Name, double Seconds, string? Id, string? Verdict, string? Error)
     {
-        /// <summary>The verdict once known issues are accepted, if they were.</summary>
+        /// <summary>The run's verdict after excusing accepted known issues. Defaults to <c>Verdict</c>.</summary>
         public string? Outcome { get => field ?? Verdict; init; }
     }
 }

@@ -2,7 +2,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>A file or folder of a run.</summary>
 /// <param name="Size">In bytes; null for a folder.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FileEntry(string Name, long? Size);

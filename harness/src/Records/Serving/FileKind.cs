@@ -17,6 +17,6 @@ internal static class FileKind
         _ => "application/octet-stream",
     };
 
-    /// <summary>Checks whether a store path names a file directly in a run's folder, as opposed to a node's.</summary>
+    /// <summary>Checks whether a path names a file directly in a run's folder, not in a subfolder.</summary>
     private static bool IsOfTheRun(string path) => path.Count(letter => letter == '/') == 2;
 }

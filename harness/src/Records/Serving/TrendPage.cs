@@ -16,7 +16,6 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 public sealed record TrendPage(
     string Archive, ImmutableArray<TrendPage.Run> Runs, ImmutableArray<TrendPage.Cause> Causes, ImmutableArray<KindTrend> Kinds, ImmutableArray<SpeedTrend> Speeds)
 {
-    /// <summary>The maximum number of runs in a trend chart.</summary>
     private const int MostRuns = 1_000;
 
     internal static async Task<TrendPage> ReadAsync(IArchive archive, CancellationToken cancellationToken)

@@ -10,7 +10,10 @@ namespace Elastickv.Jepsen.Harness.Records.Situations;
 /// <param name="reached">How many earlier runs reached each situation.</param>
 public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
 {
-    /// <summary>The score of a feature not yet used in this campaign, where a new situation scores 1.</summary>
+    /// <summary>
+    /// The novelty score of a feature that this campaign has not used yet. For comparison, a newly covered situation
+    /// scores 1.
+    /// </summary>
     private const double FirstUse = 30;
 
     private readonly Dictionary<string, int> _uses = new(StringComparer.Ordinal);

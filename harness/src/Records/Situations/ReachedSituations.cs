@@ -51,7 +51,9 @@ internal static class ReachedSituations
         return course.ToSituations();
     }
 
-    /// <summary>Returns the phase that a step starts, or null if it starts none that is new.</summary>
+    /// <summary>
+    /// Returns the phase that a rollout step starts; null if there is none or it was already reached.
+    /// </summary>
     public static string? FindNewPhase(SituationTimeline course, string action) =>
         RolloutAction.InOrder.Contains(action) && RolloutPhase.Of(action) is { } phase && !course.Phases.Exists(known => known.Phase == phase)
             ? phase

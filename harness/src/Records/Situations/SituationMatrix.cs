@@ -46,7 +46,7 @@ internal sealed class SituationMatrix
     private static IEnumerable<(string Phase, string Event)> Keys =>
         RolloutPhase.InOrder.SelectMany(_ => Situation.Events, (phase, name) => (phase, name));
 
-    /// <summary>Splits a situation into one matrix cell per fault stream.</summary>
+    /// <summary>Splits a combination of concurrent faults into one coverage table cell per fault category.</summary>
     public static IEnumerable<Situation> CellsOf(Situation situation) =>
         situation.SplitFaults().DefaultIfEmpty("").Select(stream => situation with { Faults = stream });
 

@@ -17,8 +17,8 @@ public static class RunCompaction
     internal const long PassedTargetBytes = 10_000_000;
 
     /// <summary>
-    /// The size in bytes from which a file is compressed before the rest of a final disk capture. The reference node's
-    /// SQLite WAL reaches it; Raft logs and snapshots rarely do.
+    /// Files of at least this many bytes are the first in a final disk capture to be compressed. The reference node's
+    /// SQLite WAL gets this large; Raft logs and snapshots rarely do.
     /// </summary>
     private const long LargeFile = 8_000_000;
 
@@ -31,7 +31,6 @@ public static class RunCompaction
     /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
     public static void Compact(RunFolder run, CancellationToken stop) => Compact(run, TargetBytes, stop);
 
-    /// <summary>Restores all compacted files to their original form.</summary>
     /// <exception cref="StoreException">The run is in use.</exception>
     /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
     public static void Restore(RunFolder run, CancellationToken stop) => Change(run, (disks, drafts) =>

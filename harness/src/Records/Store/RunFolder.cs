@@ -35,7 +35,6 @@ public sealed record RunFolder(string Root)
             ? plain + HistoryCompression.Suffix
             : plain;
 
-    /// <summary>Returns the path of one workload's history.</summary>
     public string HistoryOf(string workload) => Path.Combine(Root, "histories", $"{workload}.jsonl");
 
     public string Timeline => Path.Combine(Root, "timeline.jsonl");
@@ -58,7 +57,6 @@ public sealed record RunFolder(string Root)
 
     public string Nodes => Path.Combine(Root, "nodes");
 
-    /// <summary>Returns the path of a node's working folder.</summary>
     public string Node(string id) => Path.Combine(Nodes, id);
 
     /// <summary>The folder that holds disk captures as <c>LABEL/NODE</c>.</summary>

@@ -22,7 +22,9 @@ public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutl
 
     public string? KnownIssueLink { get; init; }
 
-    /// <summary>For a cause with a known issue, the number of runs in which no issue covered it.</summary>
+    /// <summary>
+    /// The number of runs in which this cause counted as new, although a known issue covered it in others.
+    /// </summary>
     public int Uncovered { get; init; }
 
     /// <summary>

@@ -32,7 +32,7 @@ internal sealed record TwinDifference(
     /// <summary>The cause of another difference that may also explain this one.</summary>
     public string? Like { get; init; }
 
-    /// <summary>The text of a file for <c>repro</c>.</summary>
+    /// <summary>The content of a file with which the <c>repro</c> command reproduces this difference.</summary>
     [JsonIgnore]
     public string? Reproduction { get; init; }
 
@@ -41,7 +41,9 @@ internal sealed record TwinDifference(
     /// <summary>The exit signature, if the request crashes the node in both clusters.</summary>
     public string? SharedExit { get; init; }
 
-    /// <summary><c>MULTI</c> or <c>EVAL</c> if the request differs only inside one.</summary>
+    /// <summary>
+    /// The enclosing command, <c>MULTI</c> or <c>EVAL</c>, if the replies differ only when the request runs inside it.
+    /// </summary>
     public string? Inside { get; init; }
 
     /// <summary>The line that approves this change in an approvals file; null for a crash or hang.</summary>

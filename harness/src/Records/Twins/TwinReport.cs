@@ -112,7 +112,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         })],
     };
 
-    /// <summary>Adds the results of other protocols.</summary>
+    /// <summary>Combines this report with one that covers other protocols.</summary>
     public TwinReport Merge(TwinReport other) => this with
     {
         Protocols = Protocols.AddRange(other.Protocols),
@@ -177,7 +177,10 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         _ => "changed",
     };
 
-    /// <summary>How to accept a difference that fails, and the text to copy; null if there is no way.</summary>
+    /// <summary>
+    /// Returns advice on how to accept a failing difference, with the text to copy. Returns null if the difference
+    /// passes or cannot be accepted.
+    /// </summary>
     public (string Advice, string Text)? FindRemedy(TwinDifference difference) => difference switch
     {
         _ when !Fails(difference) => null,

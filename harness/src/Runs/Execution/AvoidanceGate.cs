@@ -29,7 +29,7 @@ internal sealed class AvoidanceGate(
     /// <summary>The position of the furthest rollout step that has started.</summary>
     private int _reached = -1;
 
-    /// <summary>A task that completes when the background waits of all closing windows end.</summary>
+    /// <summary>A task that completes when the pending waits to allow excluded faults again have ended.</summary>
     public Task Settling
     {
         get
@@ -144,8 +144,8 @@ internal sealed class AvoidanceGate(
     }
 
     /// <summary>
-    /// Checks whether a fault must be skipped instead of postponed, because its exclusion window stays open until a
-    /// later step or would open before the fault heals.
+    /// Checks whether a fault must be skipped rather than postponed. True if it is excluded until a later rollout step,
+    /// or would become excluded before it heals.
     /// </summary>
     private bool RulesOut(AvoidanceWindow window, FaultBeginStep step) =>
         window.HasOpened ? !window.IsClosing : AvoidanceForecast.LastStepBeforeHealing(plan, step) >= window.Rule.First;

@@ -4,20 +4,22 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>The state of one <see cref="AvoidedFault"/> during a run. Guarded by the lock of its gate.</summary>
+/// <summary>
+/// Tracks the period of a run in which an <see cref="AvoidedFault"/> must not be injected. Guarded by the
+/// <c>AvoidanceGate</c> lock.
+/// </summary>
 internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
 {
     public AvoidedFault Rule => rule;
 
     /// <summary>
-    /// The workaround that this fault exclusion replaces if the build rejects the workaround; null if the exclusion
-    /// always applies.
+    /// The workaround that makes it unnecessary to exclude the fault, unless the build rejects that workaround. Null if
+    /// the fault is always excluded.
     /// </summary>
     public WorkaroundHooks? Replaces { get; init; }
 
     public bool Applies => Replaces is not { IsRefused: false };
 
-    /// <summary>The explanation reported when the window excludes a fault.</summary>
     public string Reason => $"{rule.DescribeWindow()}{PlanCoverage.FormatIssueSuffix(avoidance)}";
 
     /// <summary>Whether the window's first rollout step has started.</summary>

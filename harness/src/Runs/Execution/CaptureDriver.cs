@@ -80,7 +80,9 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
     }
 
-    /// <summary>Captures one target, pausing it first if the fault only makes it lag.</summary>
+    /// <summary>
+    /// Copies one node's disk. If the fault makes the node lag without stopping it, the node is paused first.
+    /// </summary>
     private Task<bool> TakeAsync(CaptureStep step, INode node, CancellationToken givenUp) =>
         faults.Find(step.Fault) is { StopsNodes: false, ForcesSnapshot: true }
             ? TakePausedAsync(step.Label, node, givenUp)

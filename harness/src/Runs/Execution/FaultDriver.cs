@@ -102,7 +102,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
     internal bool WasLeftOut(string id) => _skipped.ContainsKey(id) || _avoided.ContainsKey(id);
 
-    /// <summary>Returns a step's fault with its resolved nodes, or null if it has not started.</summary>
+    /// <summary>Returns a step's fault with its resolved nodes, or null if the step was not reached.</summary>
     internal Fault? Find(string id) => _begun.GetValueOrDefault(id);
 
     /// <summary>
@@ -151,7 +151,8 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     }
 
     /// <summary>
-    /// Resolves a fault's targets and requests admission. Returns null if it conflicts with active faults.
+    /// Resolves a fault's target nodes and reserves them in the fault budget. Returns null if the fault conflicts with
+    /// active ones.
     /// </summary>
     private async Task<ImmutableArray<string>?> TryAdmitAsync(FaultBeginStep step, CancellationToken cancellationToken)
     {
@@ -163,7 +164,8 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         Budget?.Disables(node) ?? _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
 
     /// <summary>
-    /// Resolves a fault's targets. A <c>same-as:</c> reference to an excluded fault resolves that fault's targets now.
+    /// Resolves a fault's targets to node ids. If a <c>same-as:</c> target names a fault that was left out, that
+    /// fault's targets are resolved first.
     /// </summary>
     private async Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken)
     {

@@ -8,7 +8,6 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Records faults' observations in the timeline.</summary>
 public sealed class FaultEvidence(Timeline timeline) : IFaultEvidence
 {
     public void Forbidden(INode node, string call, GrpcException? refusal) =>

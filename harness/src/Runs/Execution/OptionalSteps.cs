@@ -51,7 +51,8 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     }
 
     /// <summary>
-    /// Skips an optional step that a lagging node would miss, and all later key operations, which may need its key.
+    /// Skips an optional key operation because a node lags behind. Also skips all later key operations, which may need
+    /// the skipped operation's key.
     /// </summary>
     public bool TryDropRest(RolloutStep step)
     {
@@ -81,7 +82,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
         return elapsed() > Length * KeyTimeFactor ? "the time limit was reached" : null;
     }
 
-    /// <summary>Whether one of the faults between a step and the key operation before it was left out.</summary>
+    /// <summary>Checks whether a fault planned between this step and the previous key operation was skipped.</summary>
     private bool FollowsMissingFault(Step step) => plan.Steps
         .Where(earlier => earlier is not RolloutStep && step.When.After.Contains(earlier.Id))
         .Any(earlier => faults.WasLeftOut(earlier.Id) || FollowsMissingFault(earlier));

@@ -352,7 +352,6 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
-    /// <summary>The state shared by all steps of one plan execution.</summary>
     private sealed record Context(
         AvoidanceGate Gate,
         StallWatch Stall,

@@ -22,8 +22,8 @@ internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits 
     private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(16);
 
     /// <summary>
-    /// Waits for faults to heal and the cluster to recover. Returns false if it does not recover. Records a skip if
-    /// faults or lost nodes prevent the period.
+    /// Waits for faults to heal and the cluster to recover. Returns false if recovery fails. If a fault persists or a
+    /// node is lost, records the check as skipped and returns true.
     /// </summary>
     public async Task<bool> PassAsync(CancellationToken cancellationToken)
     {

@@ -60,8 +60,8 @@ internal sealed class RaftWatch(FaultScene scene, Timeline timeline, ulong retai
     }
 
     /// <summary>
-    /// Maps a timeline event to a trigger. A completed install counts as a snapshot transfer, since a small one can
-    /// finish between polls.
+    /// Returns the kind of plan trigger that an event fires, or null. An installed snapshot counts as a transfer, since
+    /// a small transfer can finish between polls.
     /// </summary>
     private static Moment? MomentOf(EventData? data) => data switch
     {

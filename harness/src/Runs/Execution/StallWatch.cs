@@ -6,8 +6,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 internal sealed class StallWatch(ClusterWaits waits, Func<bool> isProgressDue, TimeProvider time)
 {
     /// <summary>
-    /// The stall timeout as a multiple of the wait timeout. It exceeds 1 because an expired wait may heal the blocking
-    /// fault.
+    /// The stall timeout as a multiple of a plan step's wait timeout. It is longer because the plan may heal the
+    /// blocking fault once a wait times out.
     /// </summary>
     private const double TimeoutFactor = 1.75;
 

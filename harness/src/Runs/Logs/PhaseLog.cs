@@ -16,8 +16,8 @@ public sealed class PhaseLog(Timeline timeline)
     public string Name => _current < 0 ? "" : RolloutPhase.InOrder[_current];
 
     /// <summary>
-    /// Records a phase in the timeline, then makes it current. Ignores phases already passed. A phase without a number
-    /// is only recorded.
+    /// Records a rollout phase in the timeline and makes it current, unless it was already reached. A phase outside the
+    /// usual sequence is only recorded.
     /// </summary>
     public void Reach(string phase)
     {

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Harness.Runs.Workers;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// After healing, writes to each of several Raft groups. The workload's own probe ends at its first success, whichever
-/// group that was in. Only failures are recorded.
+/// Checks after healing that every Raft group accepts a write, and records only failures. The workload's liveness probe
+/// does not suffice, since it stops at the first success in any group.
 /// </summary>
 internal sealed class GroupProbe(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {

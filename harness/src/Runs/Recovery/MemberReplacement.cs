@@ -63,8 +63,8 @@ internal sealed class MemberReplacement(
     }
 
     /// <summary>
-    /// Starts a removed node. If it has encrypted data before, first tries to restore its nonce epochs, so that it
-    /// reuses no nonce (spec §5.6).
+    /// Starts a removed node. If the node encrypted data earlier, first tries to restore its nonce epochs to prevent
+    /// nonce reuse (spec §5.6).
     /// </summary>
     public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -137,8 +137,8 @@ internal sealed class MemberReplacement(
     }
 
     /// <summary>
-    /// Waits until a new member has reached the leader's snapshot, before which it need not serve clients. A timeout is
-    /// left for the checkers.
+    /// Waits until a new member has caught up to the leader's snapshot; until then it need not serve clients. Ignores a
+    /// timeout, leaving the checkers to report it.
     /// </summary>
     private async Task WaitForLogAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {

@@ -19,7 +19,7 @@ public sealed class NodeKeeper : INodeKeeper
 {
     private const int MinNodesToReplace = 3;
 
-    /// <summary>How long a group may take to remove a lost node; it may have lost too many to do so.</summary>
+    /// <summary>The timeout for removing a lost node from the Raft group, which may no longer have a quorum.</summary>
     private static readonly TimeSpan ReplaceLimit = TimeSpan.FromSeconds(15);
 
     /// <summary>The shorter removal timeout used when no majority is running.</summary>
@@ -240,8 +240,8 @@ public sealed class NodeKeeper : INodeKeeper
     };
 
     /// <summary>
-    /// Repairs a node that keeps refusing to start. Replaces it only if it can get its keys before joining, or needs
-    /// none; otherwise rebuilds its sidecar.
+    /// Repairs a node that keeps refusing to start. Replaces the node if a new member can get the keys before joining,
+    /// or needs none. Otherwise, or with several Raft groups, tries to rebuild its sidecar.
     /// </summary>
     private async Task<bool> RepairLostAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {

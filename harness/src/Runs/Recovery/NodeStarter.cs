@@ -28,7 +28,9 @@ internal sealed class NodeStarter(
 
     public bool IsMajorityLost => nodes.Count(node => node.Status.Health == Health.Lost) > nodes.Count / 2;
 
-    /// <summary>Applies the workarounds for a start, unless a fault has changed the node's files.</summary>
+    /// <summary>
+    /// Applies known bugs' workarounds before a stopped node starts, unless a fault has changed its files.
+    /// </summary>
     public Task PrepareAsync(SupervisedNode node, CancellationToken cancellationToken) =>
         node.HasUntamperedFiles && node.Node.State == NodeState.Stopped
             ? workarounds.BeforeStartAsync(

@@ -29,7 +29,6 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
 
     private readonly ConcurrentDictionary<string, ImmutableList<SidecarCopy>> _copies = new(StringComparer.Ordinal);
 
-    /// <summary>Polls every node's sidecar until cancelled.</summary>
     public async Task WatchAsync(ICluster cluster, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)

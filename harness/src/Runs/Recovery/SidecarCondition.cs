@@ -5,12 +5,12 @@ internal enum SidecarCondition
 {
     Intact,
 
-    /// <summary>A fault has modified the sidecar, and the test start has not happened yet.</summary>
+    /// <summary>A fault has modified the sidecar, and the node has not yet been started with it.</summary>
     Tampered,
 
-    /// <summary>The test start is done, and the sidecar must be repaired.</summary>
+    /// <summary>The node was started with the modified sidecar, which must now be repaired.</summary>
     Tested,
 
-    /// <summary>A former writer's disk was wiped, which lost its epochs.</summary>
+    /// <summary>The node's disk was wiped, which erased the record of the nonce epochs that it had used.</summary>
     Wiped,
 }

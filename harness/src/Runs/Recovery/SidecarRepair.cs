@@ -63,8 +63,8 @@ internal sealed class SidecarRepair(
     }
 
     /// <summary>
-    /// Attempts a start that the node must refuse. With flags omitted it might run without keys, so on builds that
-    /// cannot resync a sidecar the node is isolated and its disk restored afterwards.
+    /// Attempts a start that the node must refuse. If flags are omitted, the node might run without keys. On builds
+    /// that cannot resync a sidecar, it is then isolated and its disk restored afterwards.
     /// </summary>
     public Task TryStartAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken) =>
         cluster.Abilities.ResyncsSidecar || change.Without.IsEmpty

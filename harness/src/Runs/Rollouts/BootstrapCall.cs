@@ -6,7 +6,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Installs the first keys and registers every member as a writer. Before it, every member's epoch is 0 (spec §5.5).</summary>
+/// <summary>Installs the first data keys and registers every member as a writer at nonce epoch 0 (spec §5.5).</summary>
 internal sealed class BootstrapCall(ICluster cluster, IClusterControl control, RolloutKeys keys) : IRolloutCall
 {
     public string Action => RolloutAction.Bootstrap;

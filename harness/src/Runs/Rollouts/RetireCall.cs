@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 internal sealed class RetireCall(IClusterControl control, string action, uint key) : IRolloutCall
 {
     /// <summary>
-    /// The number of refused retirements after which the last node is also asked to re-encrypt its values. Until then,
-    /// that node tests whether the leader retires a key still in use.
+    /// The number of refused key retirements before the last node is asked to re-encrypt. That node is held back to
+    /// test whether the leader retires a key still in use.
     /// </summary>
     private const int MaxRefusalsWithoutLast = 8;
 

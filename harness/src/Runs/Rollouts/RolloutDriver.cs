@@ -51,8 +51,8 @@ public sealed class RolloutDriver(
     private bool _isRewritten;
 
     /// <summary>
-    /// Whether the completed steps permit <c>Phase.Rewritten</c>, in which no old cleartext may remain, and it has not
-    /// been reached yet.
+    /// Whether the rollout can now enter <c>Phase.Rewritten</c>, in which no old cleartext may remain. False once that
+    /// phase is reached.
     /// </summary>
     internal bool MayEndCleartext => !_isRewritten && Phase.CanBeRewritten(_done.Contains);
 
@@ -67,7 +67,10 @@ public sealed class RolloutDriver(
     /// <summary>Scales the timeouts of the calls.</summary>
     public NodeProfile Profile { get; init; } = NodeProfile.Assumed;
 
-    /// <summary>Takes one step. Calls <paramref name="begun"/> right before the first call. Returns whether the step has taken effect within the limit.</summary>
+    /// <summary>
+    /// Performs a rollout step and returns whether it took effect in time. Invokes <paramref name="begun"/> just before
+    /// the first admin call.
+    /// </summary>
     public Task<bool> TakeAsync(string action, TimeSpan limit, Action begun, CancellationToken cancellationToken) =>
         TakeAsync(
             new RolloutStep { Id = action, Action = action, When = new Trigger() },
@@ -120,15 +123,15 @@ public sealed class RolloutDriver(
     }
 
     /// <summary>
-    /// Checks whether a gRPC Unimplemented response rules out a retry. Retries can still help the capability check,
-    /// which also queries other nodes, and rollout calls to a leader not yet upgraded.
+    /// Checks whether retrying after a gRPC Unimplemented response is pointless. A retry can help the capability check,
+    /// which also queries other nodes. It can also help a rollout call whose leader is not yet upgraded.
     /// </summary>
     private static bool IsUnimplementedFinal(INode leader, string action) => RolloutAction.Afterwards.Contains(action)
         || (action != RolloutAction.ConfirmCapability && !leader.IsOnPreviousBuild);
 
     /// <summary>
-    /// Retries a refused step to confirm that a healthy cluster keeps refusing it. A rewrite whose row count still
-    /// changes is only slow.
+    /// Retries a refused rollout step to confirm that a healthy cluster keeps refusing it. Re-encryption that is still
+    /// making progress does not count as refused.
     /// </summary>
     private async Task<RolloutEnded> ConfirmAsync(
         IRolloutCall call, RolloutEnded first, Func<Task<bool>> isOwed, CancellationToken cancellationToken)

@@ -4,7 +4,6 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Queries and formats a node's sidecar state.</summary>
 internal static class SidecarState
 {
     /// <summary>Gets a node's sidecar state, or null if it has no sidecar yet.</summary>

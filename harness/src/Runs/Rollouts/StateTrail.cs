@@ -6,8 +6,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// Keeps only the <c>GetSidecarState</c> responses just before and after a key change. These suffice to check that no
-/// response is older than a log index already reported.
+/// Keeps the <c>GetSidecarState</c> responses just before and after each key change. They suffice to detect keys that
+/// are older than a log index that the node already reported.
 /// </summary>
 internal sealed class StateTrail
 {
@@ -32,8 +32,8 @@ internal sealed class StateTrail
     }
 
     /// <summary>
-    /// Converts a response to an event without an upper index bound, since a node's status may lag the entry being
-    /// applied.
+    /// Converts a key state response to an event. The event sets no upper bound on the log index, since a node's
+    /// reported index may lag the entry being applied.
     /// </summary>
     private static KeysReported Describe(SidecarStateReport reply) =>
         reply.Describe(Probes.StateInChange) with { Until = uint.MaxValue };

@@ -13,8 +13,8 @@ internal sealed class Backpressure(NodeProfile profile)
     private const double MaxTimeoutFactor = 5;
 
     /// <summary>
-    /// The minimum request timeout (normally about one second), as a multiple of the write latency of an idle cluster
-    /// and of a loaded one.
+    /// How many write latencies a request timeout (normally about one second) should cover, for an idle and a loaded
+    /// cluster.
     /// </summary>
     private const int IdleWritesPerTimeout = 20, LoadedWritesPerTimeout = 8;
 

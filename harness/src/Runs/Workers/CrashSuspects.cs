@@ -22,7 +22,9 @@ internal sealed class CrashSuspects(TimeProvider time)
     /// <summary>Requests in flight, and those that were sent and did not succeed, oldest first.</summary>
     private readonly List<SentRequest> _unsuccessful = [];
 
-    /// <summary>The number of successes still needed to clear each suspect request type.</summary>
+    /// <summary>
+    /// For each request type suspected of crashing nodes, the number of successes that would still clear it.
+    /// </summary>
     private readonly Dictionary<string, int> _suspects = new(StringComparer.Ordinal);
     private readonly HashSet<string> _succeeded = new(StringComparer.Ordinal);
     private readonly HashSet<string> _convicted = new(StringComparer.Ordinal);
@@ -43,7 +45,8 @@ internal sealed class CrashSuspects(TimeProvider time)
     }
 
     /// <summary>
-    /// Checks whether a request type may be sent now: it is not a suspect, or no other suspect is being tested.
+    /// Checks whether a request type may be sent now. A type suspected of crashing nodes must wait while any suspect
+    /// request is in flight or has just failed.
     /// </summary>
     public bool MayBegin(string kind)
     {

@@ -97,8 +97,8 @@ internal sealed class RequestPolicy
     }
 
     /// <summary>
-    /// Records the request types dropped since the last call. Deferred, because timeline handlers must not record
-    /// events.
+    /// Records which request types were newly disabled for crashing nodes. The timeline handler that disables them must
+    /// not record events itself.
     /// </summary>
     public void RecordDrops()
     {

@@ -22,7 +22,7 @@ internal sealed class AddedPairs(IEnumerable<CollisionPair> all)
 
     public CollisionPair this[int number] => _pairs[(number - FirstNumber) % _pairs.Count];
 
-    /// <summary>Returns the user-defined pair that a key group's round used, or null.</summary>
+    /// <summary>Returns the user-defined pair of requests that was raced on a group of keys, or null.</summary>
     public CollisionPair? Find(string group) => !IsEmpty
         && int.TryParse(group.Split('-')[0].AsSpan(1), CultureInfo.InvariantCulture, out var number)
         && number >= FirstNumber

@@ -18,8 +18,8 @@ internal sealed class CollisionChecker(
     private const int MostNamed = 5;
 
     /// <summary>
-    /// The thresholds for a maximum-rate run: one in 25 planned request pairs must overlap, and normally at least 20
-    /// pairs. On two cores, about one in four does.
+    /// A maximum-rate run needs one in 25 planned request pairs to overlap, and normally at least 20 pairs. On two
+    /// cores, about one pair in four overlaps.
     /// </summary>
     private const int PairsPerNeeded = 25, FewestPairs = 20;
 

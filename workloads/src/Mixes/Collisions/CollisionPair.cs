@@ -20,7 +20,7 @@ internal sealed record CollisionPair(
     /// <summary>Whether either request comes from a user's race file.</summary>
     public bool IsAdded => Rows.Any(row => row.Origin is not null);
 
-    /// <summary>Every pair of a workload that known issues do not avoid.</summary>
+    /// <summary>Lists a workload's pairs of racing requests, except those excluded by known issues.</summary>
     public static List<CollisionPair> ListAll(
         MixedWorkload workload, ImmutableArray<Avoidance> avoid, ImmutableArray<RaceFile> races)
     {

@@ -11,8 +11,8 @@ internal sealed record CollisionSubject(
     string Name, ImmutableArray<string> Setup, ImmutableArray<CollisionRow> Rows, ImmutableArray<string> After)
 {
     /// <summary>
-    /// The name prefix of races that create and delete a table, queue or bucket. Only there is "not found" a valid
-    /// result rather than an error.
+    /// The name prefix of races that create and delete a table, queue or bucket. Only these races accept "not found" as
+    /// a valid result.
     /// </summary>
     public const string Lifecycle = "lifecycle";
 

@@ -19,6 +19,6 @@ internal sealed record CollisionTable(
     /// <summary>The categories of edge-case key names that the protocol does not allow.</summary>
     public ImmutableArray<string> IllegalNames { get; init; } = [];
 
-    /// <summary>Finds the text of <c>${receipt}</c> in a reply.</summary>
+    /// <summary>Extracts from a reply the value to substitute for the <c>${receipt}</c> placeholder.</summary>
     public Func<Completion, string?> FindReceipt { get; init; } = _ => null;
 }

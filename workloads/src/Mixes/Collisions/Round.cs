@@ -35,7 +35,9 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
     private CollisionStep Current =>
         _stage < pair.Setup.Length ? pair.Setup[_stage] : pair.After[_stage - pair.Setup.Length - 1];
 
-    /// <summary>Extracts the race section's name from a round's key. Returns null for other keys.</summary>
+    /// <summary>
+    /// Returns the name of the group of racing requests that a key was created for; null for other keys.
+    /// </summary>
     public static string? SubjectOf(string? key) =>
         key?.IndexOf('-', StringComparison.Ordinal) is > 0 and var at && !key.Contains('.', StringComparison.Ordinal)
             ? key[(at + 1)..]

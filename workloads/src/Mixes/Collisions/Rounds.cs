@@ -6,27 +6,27 @@ using Elastickv.Jepsen.Workloads.Names;
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>
-/// Schedules a workload's racing pairs across clients, running each once before repeating any. Any client may continue
-/// a round, so reads and writes use different nodes. Not thread-safe.
+/// Schedules pairs of racing requests, running each pair once before repeating any. Any client may send a race's next
+/// request, so reads and writes reach different nodes. Not thread-safe.
 /// </summary>
 internal sealed class Rounds
 {
     /// <summary>
-    /// The maximum number of rounds waiting for a client that may send their next request. Beyond it, the oldest is
+    /// The maximum number of unfinished races waiting for a client to send their next request. Beyond it, the oldest is
     /// abandoned.
     /// </summary>
     private const int MaxIdle = 64;
 
-    /// <summary>The number of rounds sampled for rereading at the end of the run.</summary>
+    /// <summary>The number of races whose keys are read again at the end of the run.</summary>
     private const int FinalReadCount = 100;
 
     /// <summary>
-    /// Extra weights for pairs of identical requests, which conflict most often, and for the few pairs with swapped
-    /// keys.
+    /// Selection weights for two kinds of racing pair: identical requests, which conflict most often, and requests with
+    /// swapped keys, which are few.
     /// </summary>
     private const int SameKindWeight = 3, CrossedWeight = 4;
 
-    /// <summary>The average number of rounds per user-defined race, if there are any.</summary>
+    /// <summary>On average, one race in this many is user-defined, if the user defined any.</summary>
     private const int AddedOneIn = 3;
 
     private readonly AddedPairs _added;
@@ -38,7 +38,9 @@ internal sealed class Rounds
     private readonly List<Round> _idle = [];
     private readonly List<Invocation> _reads = [];
 
-    /// <summary>The number of pairs at the front of the list that have not run in this pass.</summary>
+    /// <summary>
+    /// The number of racing request pairs still to run before any is repeated. They are at the front of <c>_deck</c>.
+    /// </summary>
     private int _left;
     private int _begun;
     private int _finished;
@@ -59,7 +61,9 @@ internal sealed class Rounds
 
     public IEnumerable<Invocation> FinalReads => _reads;
 
-    /// <summary>The next operation of a round, which must be sent; null if this client may send none.</summary>
+    /// <summary>
+    /// Returns the next operation of a race, which the caller must then send. Null if none suits this client.
+    /// </summary>
     public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
         var place = _idle.FindIndex(round => round.IsAdmitted(admits));

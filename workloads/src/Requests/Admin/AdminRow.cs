@@ -24,7 +24,8 @@ internal static partial class AdminRow
     public static bool BeginsLife(Request row) => row.Operation == Start && Life.Worlds.Contains(row.Arguments);
 
     /// <summary>
-    /// Starts or extends a node lifecycle sequence with a request; null if the request belongs to none.
+    /// Starts a node lifecycle test from a START row, or extends <c>life</c> with a STEP row. Returns null for a row
+    /// outside such a test.
     /// </summary>
     /// <exception cref="FormatException">The row cannot follow that life.</exception>
     public static Life? Continue(Life? life, Request row) => (row.Operation, life) switch

@@ -10,8 +10,9 @@ internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsO
     public SectionTier Tier => Sequence.Table.Sections[Name].Tier;
 
     /// <summary>
-    /// Builds the admin sequences of a table. In a <c>START</c> section, each <c>any</c> line gets its own cluster.
-    /// Other sections run through <c>SEND</c> or, if unreferenced, on a single node.
+    /// Builds admin call sequences from a test table. A section beginning with <c>START</c> gets a cluster for each
+    /// alternative (<c>any</c>) line. Other sections run where a <c>SEND</c> line includes them, or else on a single
+    /// node.
     /// </summary>
     public static List<Lifecycle> List(RequestTable table, SeededRandom random, bool sendsAll = false)
     {

@@ -14,7 +14,7 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
     private readonly ArgumentVariants _variants = new(table);
 
     /// <summary>
-    /// The setup requests of each initial state: the default, none, and the section's and table's named states.
+    /// The setup requests for each initial state: the default state, the empty state and every named state.
     /// </summary>
     private readonly List<List<Request>> _states =
     [
@@ -49,7 +49,9 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
         return [.. ordered.Select(one => one.Sequence)];
     }
 
-    /// <summary>Lists sequences that send each request unmutated, in the state later used for its mutations.</summary>
+    /// <summary>
+    /// Lists sequences that send each request unchanged, after the same setup that its mutated variants will get.
+    /// </summary>
     public IEnumerable<RequestSequence> ListOriginals() => (section.Any is []
             ? _originals.Take(1).Select(first => CreateScript(first.Draw, _originals.ConvertAll(one => one.Row)))
             : _originals.Select(one => Create(one.Draw, section.First, one.Row, SendContext.All[0])))
@@ -138,7 +140,7 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
     }
 
     /// <summary>
-    /// Generates variants of a section without <c>any</c> lines, mutating each request after running those before it.
+    /// Generates variants of a fixed request script. Each either mutates one request or uses another cluster topology.
     /// </summary>
     private IEnumerable<(RequestSequence, bool)> VaryScript(Predicate<Request> isAccepted)
     {

@@ -13,7 +13,9 @@ internal static class InternalNames
         "!hs|meta|", "!st|meta|", "!zs|meta|", "!zs|mem|", "!stream|entry|",
     ];
 
-    /// <summary>Each internal row prefix, alone and followed by a typical key length, as in a real row key.</summary>
+    /// <summary>
+    /// Key name prefixes that imitate elastickv's internal rows. Each appears with and without a typical length field.
+    /// </summary>
     public static IEnumerable<string> Beginnings =>
         Prefixes.SelectMany(prefix => (string[])[prefix, $@"{prefix}\x00\x00\x00\x0b"]);
 

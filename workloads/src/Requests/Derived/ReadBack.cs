@@ -43,8 +43,8 @@ internal static partial class ReadBack
     }
 
     /// <summary>
-    /// Lists reads of every Redis key that the requests use. Derived sequences skip the length reads, which they
-    /// already have.
+    /// Lists reads of each Redis key that the requests use. If <c>isDerived</c>, omits the length reads, which such
+    /// sequences already contain.
     /// </summary>
     private static IEnumerable<Request> ListRedis(List<Request> rows, bool isDerived)
     {

@@ -54,8 +54,8 @@ internal sealed class KafkaOrder(Dictionary<OperationValue, KafkaLog> logs, stri
     }
 
     /// <summary>
-    /// Returns a message between two offsets that one of the two calls sent or polled, so that the proof needs no third
-    /// call.
+    /// Finds a skipped message that the call of <c>last</c> or <c>next</c> itself sent or polled, or null. Such a
+    /// message proves the skip without a third call.
     /// </summary>
     private static KafkaMessage? Between((KafkaMessage Message, long Offset) last, (KafkaMessage Message, long Offset) next, CallTable table)
     {

@@ -20,8 +20,8 @@ internal sealed class NodeClocks(CallTable table, long? until)
     }
 
     /// <summary>
-    /// Records an inconclusive finding if timing could not be checked, or if violations assume that no clock was
-    /// changed.
+    /// Records an inconclusive finding if expiry times could not be checked. Also records one if violations were found
+    /// but clock changes cannot be ruled out.
     /// </summary>
     public void ReportInconclusive(Observations observations)
     {

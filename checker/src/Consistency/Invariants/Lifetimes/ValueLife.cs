@@ -21,8 +21,8 @@ internal sealed class ValueLife(Call write)
     public long Milliseconds => write.Value.Count == 2 ? Math.Clamp(write.Value[1].Integer ?? Endless, 0, Endless) : Endless;
 
     /// <summary>
-    /// Checks whether the value had definitely expired when a read began. An indeterminate write never has, since it
-    /// may take effect later.
+    /// Checks whether the value had definitely expired when a read began. False if the write was indeterminate, since
+    /// it may take effect later.
     /// </summary>
     public bool IsExpiredFor(in Call read) => write.IsOk && read.InvokeTime - write.CompleteTime > (Milliseconds * NanosecondsPerMillisecond) + TouchedClocks.Tolerance;
 

@@ -6,8 +6,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 /// <summary>
-/// Shrinks a non-linearizable partition to a small core. It uses only removals that cannot make a valid history
-/// invalid: read-only calls, and all calls on a register value that no remaining compare-and-set expects.
+/// Shrinks a non-linearizable history to a small counterexample, using only removals that cannot create a violation. It
+/// may remove read-only calls. It may also remove all calls on a register value, unless a remaining compare-and-set
+/// expects that value.
 /// </summary>
 /// <param name="isInvalid">Whether a partition is certainly not linearizable.</param>
 /// <param name="isOver">Returns true to stop shrinking.</param>

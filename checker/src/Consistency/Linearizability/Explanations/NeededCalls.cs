@@ -13,7 +13,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 /// <param name="budget">The budget of the fast procedures.</param>
 internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdict> decide, Func<bool> isOver, SearchBudget budget)
 {
-    /// <summary>The number of calls above which the search for the writes of observed values is skipped.</summary>
+    /// <summary>
+    /// The call limit for finding which writes produced the observed values. With more calls, that search is skipped.
+    /// </summary>
     private const int MaxOrigins = 40;
 
     /// <summary>
@@ -63,8 +65,8 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
     }
 
     /// <summary>
-    /// Returns a minimal set of further writes that explain the values seen by the <c>needed</c> calls. With these
-    /// writes, the proof becomes linearizable once any one needed call is made indeterminate.
+    /// Returns a minimal set of writes that supply the values that the <c>needed</c> calls saw. With these writes
+    /// added, making any needed call indeterminate removes the violation.
     /// </summary>
     private List<int> Origins(Partition core, List<int> needed)
     {

@@ -19,37 +19,38 @@ internal sealed record Proof
     /// <summary>The call table ids of the calls that are essential to the proof.</summary>
     public required ImmutableHashSet<int> Needed { get; init; }
 
-    /// <summary>The index in the core of the call whose completion exposes the violation.</summary>
+    /// <summary>The index in <c>Core</c> of the call whose completion exposes the violation.</summary>
     public required int Culprit { get; init; }
 
-    /// <summary>The number of completions on the key before that of the violating call.</summary>
+    /// <summary>The number of calls on the key that completed before the violating call.</summary>
     public required int CompletedBefore { get; init; }
 
     /// <summary>The total number of successful calls on the key.</summary>
     public required int Completed { get; init; }
 
-    /// <summary>Whether the prefix before the violating completion is proven linearizable.</summary>
+    /// <summary>Whether the history is proven linearizable up to just before the violating call completes.</summary>
     public required bool IsFirst { get; init; }
 
     /// <summary>
-    /// A linearization of the core without the violating call; null if none was found, as when other calls observed its
-    /// effect.
+    /// A linearization of the counterexample without its violating call. Null if none was found, as when other calls
+    /// observed that call's effect.
     /// </summary>
     public PlacedOrder? Order { get; init; }
 
-    /// <summary>The core without the violating call. <see cref="Order"/> indexes into this partition.</summary>
+    /// <summary>The counterexample's calls, without the violating one. <see cref="Order"/> indexes into them.</summary>
     public required Partition Before { get; init; }
 
     public required CallNames Names { get; init; }
 
-    /// <summary>The proof steps that explain why the core has no linearization.</summary>
+    /// <summary>The steps that explain why the counterexample has no linearization.</summary>
     public required IReadOnlyList<Reason> Reasons { get; init; }
 
     /// <summary>The finding kind, used for grouping.</summary>
     public required string Kind { get; init; }
 
     /// <summary>
-    /// The finding of a polynomial-time check, if it involves only the calls essential to the proof; otherwise null.
+    /// The violation as reported by a polynomial-time check. Null if there is none, or it involves calls that the proof
+    /// does not need.
     /// </summary>
     public required Finding? Pattern { get; init; }
 }

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 /// <summary>Translates call indices between the partitions of a proof.</summary>
 internal static class ProofCalls
 {
-    /// <summary>Converts an index into <see cref="Proof.Before"/> to an index into the core.</summary>
+    /// <summary>Converts a call's index in <see cref="Proof.Before"/> to its index in <c>Proof.Core</c>.</summary>
     public static int InCore(Proof proof, int callBefore)
     {
         var id = proof.Before.Calls[callBefore].Id;

@@ -39,7 +39,8 @@ public sealed class ElementBag : IEquatable<ElementBag>
     }
 
     /// <summary>
-    /// Removes one unspecified element, if any. Every element remains a candidate until the count reaches zero.
+    /// Removes one element without knowing which. The count drops, but any element may still be present until the bag
+    /// is empty.
     /// </summary>
     public ElementBag WithoutAny() => OneFewer(_counts, _hash);
 

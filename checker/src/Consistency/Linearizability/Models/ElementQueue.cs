@@ -36,7 +36,6 @@ public sealed class ElementQueue : IEquatable<ElementQueue>
 
     public bool Contains(OperationValue element) => _elements.Contains(element);
 
-    /// <summary>Checks whether the queue has exactly the list's elements, in order.</summary>
     public bool IsExactly(OperationValue list) => list.Count == _elements.Count && Enumerable.Range(0, list.Count).All(i => _elements[i] == list[i]);
 
     public bool Equals(ElementQueue? other) =>

@@ -6,8 +6,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 internal interface ILookahead<TState>
 {
     /// <summary>
-    /// Checks whether a state matches an observation, or can come to match it without a resetting call (see
-    /// <see cref="Resets"/>).
+    /// Checks whether the observing call's result is possible in this state, or after further calls that do not
+    /// overwrite the state (see <see cref="Resets"/>).
     /// </summary>
     bool LeadsTo(TState state, in Call observation);
 

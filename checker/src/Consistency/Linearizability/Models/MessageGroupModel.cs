@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>
-/// One message group of an SQS FIFO queue, with <c>send v</c>, <c>receive</c>, <c>delete v</c> and <c>drain</c>. A
-/// receive returns the head without removing it, or nil, as while it is in flight; so the head may be redelivered until
-/// it is deleted. An indeterminate drain deletes everything or nothing.
+/// Models one message group of an SQS FIFO queue, with <c>send v</c>, <c>receive</c>, <c>delete v</c> and <c>drain</c>.
+/// A receive returns the head without removing it, so the head may be redelivered. It may also return nil, since the
+/// head may be in flight. An indeterminate drain deletes everything or nothing.
 /// </summary>
 public sealed class MessageGroupModel : IModel<ElementQueue>
 {

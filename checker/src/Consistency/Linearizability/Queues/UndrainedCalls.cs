@@ -33,8 +33,8 @@ internal sealed class UndrainedCalls
     }
 
     /// <summary>
-    /// Rewrites a partition without drains. Returns null if it has no drain, a call overlaps a drain or is unsupported,
-    /// or no guessed outcomes fit.
+    /// Rewrites one queue's history with dequeues in place of drains. Returns null if there is no drain, or a call
+    /// overlaps a drain or is unsupported. Also null if the guessed outcomes of indeterminate calls do not fit.
     /// </summary>
     public static Partition? Of(Partition partition)
     {
@@ -48,8 +48,8 @@ internal sealed class UndrainedCalls
     }
 
     /// <summary>
-    /// Merges overlapping drains, as when every node is drained at once, assuming that one took everything and the
-    /// others nothing. Returns null if the results contradict that.
+    /// Merges concurrent drains of a queue into one, assuming that a single drain took all elements. Returns null if
+    /// the results contradict that.
     /// </summary>
     /// <param name="drains">In the order of their invocations.</param>
     private static List<Call>? Merge(IEnumerable<Call> drains)

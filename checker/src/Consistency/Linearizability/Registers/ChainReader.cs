@@ -16,12 +16,12 @@ internal ref struct ChainReader(Partition partition, ReadOnlySpan<Cluster> clust
     private int _lastStart;
     private int _lastToStart;
 
-    /// <summary>The number of clusters walked so far, across all chains.</summary>
+    /// <summary>The number of register values visited so far, across all chains.</summary>
     public int Visited { get; private set; }
 
     /// <summary>
-    /// Computes the zone of the chain that starts at <c>root</c>. Returns a finding if the chain contradicts real-time
-    /// order.
+    /// Computes the zone (earliest completion and latest invocation) of the compare-and-set chain that starts at
+    /// <c>root</c>. Returns a finding if the chain contradicts real-time order.
     /// </summary>
     public Finding? Read(int root, out Zone zone)
     {

@@ -17,7 +17,7 @@ internal struct Cluster
     /// <summary>The read that began last.</summary>
     public int LastRead;
 
-    /// <summary>The cluster whose writer replaced this value by compare-and-set.</summary>
+    /// <summary>The index of the value that replaced this one by compare-and-set.</summary>
     public int Successor;
 
     /// <summary>
@@ -31,6 +31,5 @@ internal struct Cluster
         FirstRead = LastRead = Successor = None;
     }
 
-    /// <summary>Whether a compare-and-set wrote the value.</summary>
     public readonly bool IsCas(Partition partition) => Writer >= 0 && partition.Calls[Writer].Function == FunctionCode.Cas;
 }

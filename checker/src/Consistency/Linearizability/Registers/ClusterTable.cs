@@ -29,7 +29,8 @@ internal sealed class ClusterTable
     public ReadOnlySpan<Cluster> Clusters => _clusters.AsSpan(0, _count);
 
     /// <summary>
-    /// Creates a cluster for each write. Returns null if a write repeats another's value or the initial value.
+    /// Creates one group of calls per written value. Returns null if a value is written twice or equals the initial
+    /// value.
     /// </summary>
     public static ClusterTable? Gather(Partition partition, OperationValue initial)
     {

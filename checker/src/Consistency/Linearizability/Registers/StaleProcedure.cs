@@ -49,7 +49,9 @@ internal sealed class StaleProcedure(OperationValue initial) : IProcedure
             read);
     }
 
-    /// <summary>Returns, for each call, the last-invoked call that completed before it began, or -1.</summary>
+    /// <summary>
+    /// For each call, finds the calls that completed before it began and returns the one invoked last, or -1.
+    /// </summary>
     private static int[] LastToBegin(ReadOnlySpan<PartitionCall> calls)
     {
         var byEnd = new int[calls.Length];

@@ -23,7 +23,7 @@ internal static class ZoneFinding
         partition.FindingOf(HistoryKinds.CircularCas,
             $"{Text(partition, cas)} replaced a value that depends on its own write.", cas);
 
-    /// <summary>Creates a finding for a call that completed before the call on whose value it depends began.</summary>
+    /// <summary>Reports a call that depends on a value but completed before the value's writer began.</summary>
     public static Finding OutOfOrder(Partition partition, int before, int after) => partition.FindingOf(
         HistoryKinds.FutureRead,
         $"{Text(partition, after)} depends on the value of {Text(partition, before)}, but completed before that "

@@ -56,7 +56,10 @@ internal sealed class ZoneProcedure(OperationValue initial = default) : IProcedu
         return chains.Visited < real ? ZoneFinding.Circular(partition, LastOutsideBlocks(partition, clusters)) : null;
     }
 
-    /// <summary>Returns the last effective compare-and-set that no chain reaches, which must lie on a cycle.</summary>
+    /// <summary>
+    /// Returns a compare-and-set on a cycle: the last one that took effect but cannot be traced back to a write or the
+    /// initial value.
+    /// </summary>
     private static int LastOutsideBlocks(Partition partition, ReadOnlySpan<Cluster> clusters)
     {
         var isOutside = Array.ConvertAll(clusters.ToArray(), cluster => cluster.IsReal);

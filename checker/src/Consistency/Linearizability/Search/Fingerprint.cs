@@ -15,8 +15,8 @@ internal static class Fingerprint
     public static UInt128 OfState(int state) => Code(StateDomain, state);
 
     /// <summary>
-    /// Returns the hash code of the constraint that the next call must depend on the indeterminate call just linearized
-    /// in <c>state</c>.
+    /// Returns the hash code for a search constraint: an indeterminate call was just linearized in <c>state</c>, so the
+    /// next call must depend on it.
     /// </summary>
     public static UInt128 OfObligation(int state) => Code(ObligationDomain, state);
 

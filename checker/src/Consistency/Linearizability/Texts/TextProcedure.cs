@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Texts;
 
 /// <summary>
-/// Checks a key with unique puts and appends by reduction to <see cref="ZoneProcedure"/>, on a register that holds the
-/// index of the last write. An observed append becomes a compare-and-set from its predecessor. An unobserved one can
-/// only be followed by a put before the next read, so it becomes a plain write.
+/// Checks a string key with unique puts and appends by treating it as a register for <see cref="ZoneProcedure"/>. The
+/// register holds the index of the last write. An append that was read becomes a compare-and-set from the preceding
+/// write. An unread append becomes a plain write, since a put must erase it before the next read.
 /// </summary>
 internal sealed class TextProcedure : IProcedure
 {

@@ -11,7 +11,7 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
 {
     public const long LongestTtl = TimeRange.Infinity / 2;
 
-    /// <summary>The TTL in milliseconds from which adding any Unix time since 2001 overflows.</summary>
+    /// <summary>The TTL limit in milliseconds. Adding this much to any Unix time after 2001 overflows.</summary>
     public const long OverflowingTtl = long.MaxValue - 1_000_000_000_000;
 
     public ImmutableArray<string> Words => words;

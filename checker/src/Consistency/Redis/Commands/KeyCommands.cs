@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>Commands on keys of any type.</summary>
 internal static class KeyCommands
 {
     public const long Second = 1000;

@@ -65,7 +65,9 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     public override string ToString() => CallText.Shorten(PrintableText.Of(string.Join(
         ' ', words.Select(word => word.Length == 0 || word.Contains(' ', StringComparison.Ordinal) ? $"\"{word}\"" : word))));
 
-    /// <summary>Runs a covered command on a keyspace from which expired keys have been removed.</summary>
+    /// <summary>
+    /// Runs a command that the model supports. Expired keys must already be removed from <c>view</c>.
+    /// </summary>
     public Outcome Execute(Keyspace view, TimeRange now)
     {
         if (HasWrongArity)

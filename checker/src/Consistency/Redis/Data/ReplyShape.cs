@@ -5,7 +5,7 @@ internal enum ReplyShape
 {
     Exact,
 
-    /// <summary>Elements in any order.</summary>
+    /// <summary>The reply's elements may come in any order.</summary>
     Unordered,
 
     /// <summary>Fields with their values, in any order.</summary>

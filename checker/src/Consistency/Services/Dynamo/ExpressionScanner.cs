@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 /// <param name="request">The request that defines its placeholders.</param>
 internal sealed partial class ExpressionScanner(string text, JsonObject request)
 {
-    /// <summary>Bounds the depth of the parsers' recursion.</summary>
+    /// <summary>The most tokens in an expression, which bounds the parsers' recursion.</summary>
     private const int MaxWords = 500;
 
     private readonly Queue<string> _words = Word().Matches(text) is { Count: <= MaxWords } words
@@ -16,7 +16,6 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
 
     public bool IsAtEnd => _words.Count == 0;
 
-    /// <summary>Returns the tokens of all expressions in a request.</summary>
     public static IEnumerable<string> WordsOf(JsonObject request) => request
         .Where(member => member.Key.EndsWith("Expression", StringComparison.Ordinal))
         .SelectMany(member => Word().Matches(member.Value.Text()))
@@ -48,7 +47,6 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
         return isNext && _words.TryDequeue(out _);
     }
 
-    /// <summary>Consumes and returns the next token if it is one of <c>words</c>; otherwise returns null.</summary>
     public string? AcceptAny(params string[] words) => Array.Find(words, Accept);
 
     public void Expect(string word)

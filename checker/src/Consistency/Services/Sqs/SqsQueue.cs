@@ -86,8 +86,8 @@ internal sealed class SqsQueue
     public JsonObject? FindReceived(string receipt) => _received.GetValueOrDefault(receipt);
 
     /// <summary>
-    /// Checks whether elastickv's index could order a message before an earlier, undelivered one. The index sorts by
-    /// send time in milliseconds, known exactly only from a receive, and then by base64url id.
+    /// Checks whether elastickv could deliver a message before an earlier, undelivered one. It orders messages by send
+    /// time in milliseconds, then by base64url id. Only a receive reveals the exact send time.
     /// </summary>
     public bool MayOvertake(QueuedMessage message, QueuedMessage earlier)
     {

@@ -51,8 +51,8 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
         new([queue.Prefix], new MessageCounts(queue, reply["Attributes"].Members()).Run) { IsReadOnly = true };
 
     /// <summary>
-    /// Validates CreateQueue. It needs no step, since queues start empty and <see cref="SqsQueue"/> has already read
-    /// the attributes.
+    /// Validates a CreateQueue request and returns no model steps. Queues start empty, and <see cref="SqsQueue"/> has
+    /// already read the attributes.
     /// </summary>
     private static List<ServiceStep> Create(JsonObject request)
     {
@@ -151,8 +151,8 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
     }
 
     /// <summary>
-    /// Moves the messages with these bodies to the front of their group. Returns null if elastickv's index order cannot
-    /// explain that.
+    /// Moves the messages with these bodies to the front of their group. Returns null if the ordering of elastickv's
+    /// message index could not let them overtake the others.
     /// </summary>
     private static List<QueuedMessage>? Overtake(SqsQueue queue, List<QueuedMessage> messages, List<string> bodies)
     {

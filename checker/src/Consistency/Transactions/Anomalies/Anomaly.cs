@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 /// <param name="Proof">A multi-line explanation without a trailing newline.</param>
 public sealed record Anomaly(string Name, string Summary, string Proof)
 {
-    /// <summary>Indices of the operations that prove it.</summary>
     public ImmutableArray<long> Operations { get; init; } = [];
 
     public string? Key { get; init; }

@@ -75,8 +75,8 @@ internal sealed class ChoiceGraph
     }
 
     /// <summary>
-    /// Returns, for each node N, an index from which no node can reach N, so that path searches can skip them. Those
-    /// nodes began after N or one of its direct successors completed.
+    /// Returns a cutoff index for path searches to each graph node N. Nodes from that index on cannot reach N: they
+    /// began after N or a direct successor of N completed.
     /// </summary>
     private static int[] FindHopeless(DependencyGraph graph)
     {

@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex index, CheckBudget budget)
 {
     /// <summary>
-    /// With more unordered write pairs than this, the pass that finds forced orders is repeated only if it ordered at
-    /// least one pair in every <c>WorthwhileShare</c>.
+    /// The number of unordered write pairs above which deduction may stop early. It stops when a pass orders fewer than
+    /// one pair in <c>WorthwhileShare</c>.
     /// </summary>
     private const int FewPairs = 1000;
 
@@ -22,7 +22,6 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
     private readonly Choice?[] _choices = NewChoices(pairs.Count, budget);
     private readonly List<int> _trail = [];
 
-    /// <summary>An optional list that receives the proof steps.</summary>
     public List<ChoiceStep>? ProofSteps { get; init; }
 
     private ChoiceStep? Failure { get; set; }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 internal sealed record ChoiceStep(int Pair, bool IsLikely, ChoiceStepKind Kind, IReadOnlyList<List<ChoiceEdge>> Cycles)
 {
     /// <summary>
-    /// After a refuted guess, the pair that was left with no valid order; otherwise this step's pair.
+    /// The pair of writes that had no valid order after a wrong guess. Defaults to this proof step's own pair.
     /// </summary>
     public int Conflict { get; init; } = Pair;
 

@@ -1,17 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>The justification for the order of a write pair in a proof.</summary>
+/// <summary>Why a proof puts one of two writes before the other.</summary>
 internal enum ChoiceStepKind
 {
-    /// <summary>The other order would close a cycle.</summary>
+    /// <summary>The opposite order of the two writes would create a dependency cycle.</summary>
     Deduced,
 
-    /// <summary>The order is a guess.</summary>
+    /// <summary>The order of the two writes is assumed, to see where it leads.</summary>
     Supposed,
 
-    /// <summary>The other order was tried and failed.</summary>
+    /// <summary>The opposite order of the two writes was tried and failed.</summary>
     Concluded,
 
-    /// <summary>Both orders close a cycle, which completes the proof.</summary>
+    /// <summary>Either order of the two writes creates a dependency cycle.</summary>
     Impossible,
 }

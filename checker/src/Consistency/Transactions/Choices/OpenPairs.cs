@@ -35,7 +35,9 @@ internal sealed class OpenPairs(KeyIndex index, CheckBudget budget)
     /// <summary>Sorts the pairs by completion time, which keeps conflicting pairs close together.</summary>
     public void Sort() => _pairs.Sort((one, other) => (EndOf(one.Likely), one.Likely, one.Other).CompareTo((EndOf(other.Likely), other.Likely, other.Other)));
 
-    /// <summary>Returns a copy with only the given pairs and all readers.</summary>
+    /// <summary>
+    /// Returns a copy that keeps only the given pairs of unordered writes. Each write keeps its readers.
+    /// </summary>
     public OpenPairs Only(IEnumerable<int> kept)
     {
         var some = new OpenPairs(index, budget);

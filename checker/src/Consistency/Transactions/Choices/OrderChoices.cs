@@ -70,7 +70,8 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
     }
 
     /// <summary>
-    /// Uses each transaction's completion as the deadline of its read and commit points. Begin points have none.
+    /// Returns a deadline for each node of the ordering graph. A transaction's read and commit nodes are due at its
+    /// completion; other nodes have no deadline.
     /// </summary>
     private int[] DeadlinesOf(Moments moments)
     {

@@ -25,8 +25,8 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
     public bool HasOrder() => ProbePairs() && SettleAll();
 
     /// <summary>
-    /// Probes each pair alone to find forced orders early, since finding one later would undo all guesses. Returns
-    /// false on a contradiction.
+    /// Tries an order for each pair of writes on its own, to find forced orders before guessing. Finding one later
+    /// would undo all guesses. Returns false on a contradiction.
     /// </summary>
     private bool ProbePairs()
     {

@@ -25,10 +25,8 @@ public static class ConsistencyModels
     /// <summary>The canonical names of all models, weaker ones first.</summary>
     public static IEnumerable<string> Names => ConsistencyTable.Models.Select(model => model.Name);
 
-    /// <summary>The names of all models, including aliases.</summary>
     public static IEnumerable<string> AllNames => Names.Concat(ConsistencyTable.Models.SelectMany(model => model.Aliases));
 
-    /// <summary>Returns the model with the given name or alias, or null.</summary>
     public static ConsistencyModel? Find(string name) => ByName.GetValueOrDefault(name);
 
     /// <summary>Checks whether one model implies another, directly or transitively.</summary>

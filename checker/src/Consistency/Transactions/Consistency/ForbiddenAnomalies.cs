@@ -41,7 +41,9 @@ internal sealed class ForbiddenAnomalies(ConsistencyModel model, TransactionOpti
     /// <summary>The model's constraint on read and commit points: serial, snapshot or prefix.</summary>
     public CommitRule Rule => RequiresSerialOrder ? CommitRule.Serial : Contains(CycleClass.GNonadjacent, Level) ? CommitRule.Snapshot : CommitRule.Prefix;
 
-    /// <summary>The commit rule, snapshot or serial, that suffices to prove the model satisfied.</summary>
+    /// <summary>
+    /// The isolation level, snapshot or serializable, that is strong enough to imply the consistency model.
+    /// </summary>
     public CommitRule Sufficient => RequiresSerialOrder || !ConsistencyModels.Implies("strong-snapshot-isolation", model) ? CommitRule.Serial : CommitRule.Snapshot;
 
     /// <summary>Whether the checker can find every anomaly that the model forbids.</summary>

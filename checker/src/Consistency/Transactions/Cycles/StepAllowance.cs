@@ -3,7 +3,8 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 
 /// <summary>
-/// A step limit for refining a cycle that is already known to exist. Exhausting it ends that search, not the check.
+/// A step limit on the search for a better example of a known dependency cycle. The check continues when the steps run
+/// out.
 /// </summary>
 internal sealed class StepAllowance(long steps, CheckBudget budget)
 {

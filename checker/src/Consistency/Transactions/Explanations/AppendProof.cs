@@ -76,8 +76,8 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Finds the first committed append at or after <c>position</c> in the version order of the step's key. Returns it
-    /// if <c>transaction</c> made it; otherwise null.
+    /// Returns the key's next committed append from <c>position</c> on, or null if <c>transaction</c> did not make it.
+    /// If the known version order has none, returns an append by <c>transaction</c> that was never read, if any.
     /// </summary>
     private int? NextIn(int step, int position, int transaction)
     {

@@ -101,7 +101,8 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Adds the write-read edge for a transaction's later read of a key that ends in another transaction's append.
+    /// Adds a write-read edge for a transaction's repeated read of a list. The edge starts at the transaction that
+    /// appended the last element read.
     /// </summary>
     private void AddLaterRead(int step, ListRead read)
     {
@@ -110,8 +111,8 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Adds edges from a reader to the appends that no read saw, omitting edges that real time implies. If such an
-    /// append completed before the reader began, only its edge is added, since that closes a cycle.
+    /// Adds edges from a reading transaction to the appends that no read saw, except edges implied by real time. An
+    /// unseen append that completed before the reader began closes a cycle, so only its edge is then added.
     /// </summary>
     private void AddMissedOf(int reader, DependencyKind kind)
     {

@@ -1,20 +1,20 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 /// <summary>
-/// Builds a graph whose cycles are those without adjacent anti-dependencies. Each node is duplicated, and the copy that
-/// anti-dependencies enter has no outgoing ones. A shortest cycle never uses both copies.
+/// Transforms a dependency graph to keep only the cycles without consecutive anti-dependencies. Each node gets a second
+/// copy, which anti-dependencies may enter but not leave. A shortest cycle never uses both copies.
 /// </summary>
 internal static class NonadjacentGraph
 {
     /// <summary>
-    /// Builds the doubled graph. The copies entered by anti-dependencies come first, so that real-time successors
-    /// remain a suffix.
+    /// Builds a graph that forbids consecutive anti-dependencies by using two copies of each node. The copies that
+    /// anti-dependencies enter are numbered first, so real-time successors stay contiguous at the end.
     /// </summary>
     public static DependencyGraph Of(DependencyGraph graph, DependencyMask mask) => Of(graph, mask, dependency => dependency.IsAnti, _ => false);
 
     /// <summary>
-    /// Builds the doubled graph for prefix consistency, in which an anti-dependency may not follow a write-write edge
-    /// either.
+    /// Builds the cycle-search graph for prefix consistency, in which an anti-dependency may follow neither another one
+    /// nor a write-write edge.
     /// </summary>
     public static DependencyGraph OfPrefixes(DependencyGraph graph, bool infersMissed) => Of(
         graph,

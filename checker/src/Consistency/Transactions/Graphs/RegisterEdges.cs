@@ -55,8 +55,8 @@ internal sealed class RegisterEdges(KeyIndex index, StepChains chains, RegisterS
     }
 
     /// <summary>
-    /// Adds anti-dependencies from readers of the initial version to all writers, except those that read a later
-    /// version first.
+    /// Adds anti-dependencies from readers of a key's initial version to its writers. Skips writers that first read a
+    /// later version.
     /// </summary>
     private void AddFirstWrites()
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>The steps of each key in the order of the history, and the transaction of each step.</summary>
+/// <summary>Lists the micro-operations on each key in history order, and maps each to its transaction.</summary>
 internal sealed class KeyIndex
 {
     private readonly int[] _starts;

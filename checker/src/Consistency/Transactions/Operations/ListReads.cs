@@ -11,7 +11,7 @@ internal sealed class ListReads
     /// </summary>
     public const int MaxBranchesOfKey = 64;
 
-    /// <summary>The branch index of a read whose elements were all omitted from an excerpt.</summary>
+    /// <summary>The branch index of a read whose elements were all removed when the history was shrunk.</summary>
     private const int NoBranch = -1;
 
     private readonly List<ListBranch> _branches = [];
@@ -22,7 +22,9 @@ internal sealed class ListReads
 
     public ListBranch this[int branch] => _branches[branch];
 
-    /// <summary>The key's first branch, or -1. The others follow by <see cref="ListBranch.Next"/>, the newest first.</summary>
+    /// <summary>
+    /// Returns the index of the key's newest stored list, or -1. <see cref="ListBranch.Next"/> leads to older ones.
+    /// </summary>
     public int FirstOf(int key) => key < _firstOfKey.Count ? _firstOfKey[key] : -1;
 
     public ReadOnlySpan<long> Elements(ListRead read) => read.Length == 0 ? [] : _branches[read.Branch].Values[..read.Length];
@@ -83,10 +85,15 @@ internal sealed class ListReads
         return read;
     }
 
-    /// <summary>Checks whether an excerpt omitted elements just before this position of a list.</summary>
+    /// <summary>
+    /// Checks whether shrinking the history removed elements just before this position in a read list.
+    /// </summary>
     public bool HasGapAt(ListRead read, int element) => _gaps.Contains((read.Branch, element, element == read.Length));
 
-    /// <summary>Starts a branch without elements.</summary>
+    /// <summary>
+    /// Adds an empty branch for a key and returns its index. A branch stores read lists that are prefixes of each
+    /// other.
+    /// </summary>
     public int Start(int key)
     {
         while (_firstOfKey.Count <= key)

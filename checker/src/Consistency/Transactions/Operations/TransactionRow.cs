@@ -3,11 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>A transaction without its steps.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal struct TransactionRow
 {
-    /// <summary>The invocation's index in the history.</summary>
     public long InvokeIndex;
 
     /// <summary>The completion's index in the history, or -1 where there is none.</summary>

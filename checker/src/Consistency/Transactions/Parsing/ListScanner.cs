@@ -60,8 +60,8 @@ internal sealed class ListScanner(TransactionTable table)
     }
 
     /// <summary>
-    /// Scans the elements from offset <paramref name="next"/> that extend beyond the stored list's text, and appends
-    /// them to it.
+    /// Parses the elements that extend a previously stored list, starting at offset <paramref name="next"/>, and
+    /// appends them to that list.
     /// </summary>
     private bool TryContinue(int number, ReadOnlySpan<byte> text, int next, ref int at, out ListRead read)
     {

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
-/// <summary>Reads a recorded history of any known format into a table of transactions, as a stream.</summary>
+/// <summary>Streams a recorded history of any known format into a table of transactions.</summary>
 public static class TransactionReader
 {
     private const int EventsBetweenReports = 1 << 12;

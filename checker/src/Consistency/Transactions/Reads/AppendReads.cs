@@ -72,8 +72,8 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Checks that a read equals the transaction's previous read plus its appends since, or, without a previous read,
-    /// ends with those appends.
+    /// Checks that a list read reflects its own transaction. It must equal the previous read plus the appends made
+    /// since. A first read must end with the transaction's earlier appends.
     /// </summary>
     private bool FollowsOwnSteps(int step, ListRead read)
     {
@@ -106,7 +106,7 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
             log.Add(AnomalyName.CyclicVersions, () => AppendAnomaly.Reversed(index, before, write));
     }
 
-    /// <summary>Looks for committed appends after failed ones.</summary>
+    /// <summary>Reports dirty updates: appends that follow a failed transaction's element in a list.</summary>
     private void CheckUpdates()
     {
         for (var key = 0; key < index.KeyCount; key++)

@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 internal sealed class ListSnapshots(TransactionTable table, StepChains chains)
 {
     /// <summary>
-    /// Returns a transaction's first read of a key without its own appends. Returns null for other steps, or if those
-    /// appends are missing.
+    /// Returns the list that a transaction first read, with its own earlier appends stripped. Null if <c>step</c> is
+    /// not the first read of its key, or the list lacks those appends.
     /// </summary>
     public ListRead? Of(int step)
     {

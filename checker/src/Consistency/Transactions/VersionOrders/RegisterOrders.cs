@@ -16,7 +16,8 @@ internal sealed class RegisterOrders(
     KeyIndex index, StepChains chains, RegisterSources sources, bool[] committed, OrderLevel level, OrderLevel keyOrder, CheckBudget budget)
 {
     /// <summary>
-    /// The maximum number of steps searched for writes to the current key in each transaction that a reader read from.
+    /// Limits how many steps of an observed transaction are searched for writes to the current key. A transaction is
+    /// observed if another read one of its writes.
     /// </summary>
     private const int MaxSeenSteps = 64;
 

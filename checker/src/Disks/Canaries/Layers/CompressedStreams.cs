@@ -15,14 +15,15 @@ internal static class CompressedStreams
     private const byte GzipReservedFlags = 0xE0;
 
     /// <summary>
-    /// The second byte of a distinctive byte pair from each magic number, indexed by its low nibble. Unused slots hold
-    /// a byte that cannot match.
+    /// A lookup table for spotting compression headers by two of their bytes. It maps the second byte's low nibble to
+    /// that whole byte. Unused slots cannot match.
     /// </summary>
     private static readonly Vector128<byte> SecondByLowHalf =
         Vector128.Create((byte)0xFF, 0x01, 0x22, 0x03, 0xFF, 0xB5, 0x06, 0x37, 0xFF, 0x59, 0xDA, 0x8B, 0x9C, 0xFF, 0x5E, 0x00);
 
     /// <summary>
-    /// The first byte of each magic number's distinctive pair, indexed by the low nibble of the second.
+    /// A lookup table for spotting compression headers by two of their bytes. It maps the second byte's low nibble to
+    /// the first byte.
     /// </summary>
     private static readonly Vector128<byte> FirstByLowHalf =
         Vector128.Create((byte)0x00, Zlib, 0x04, (byte)'K', 0x00, 0x28, 0xFF, 0xFD, 0x00, (byte)'A', Zlib, 0x1F, Zlib, 0x00, Zlib, 0x00);

@@ -10,8 +10,8 @@ internal sealed class CutStreams
     public const int LongestPiece = 128 << 20;
 
     /// <summary>
-    /// The minimum length of a stream to retry. Shorter ones lie in the overlap with the next buffer and are found
-    /// there.
+    /// The minimum length of a truncated compressed stream that is retried. Buffers overlap, so the next buffer covers
+    /// shorter streams.
     /// </summary>
     private const int Shortest = 256;
 

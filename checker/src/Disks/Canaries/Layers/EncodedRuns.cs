@@ -21,7 +21,7 @@ internal static class EncodedRuns
     private const uint HighBits = 0x80808080;
     private const uint OddBytes = 0xFF00FF00;
 
-    /// <summary>A padding byte that belongs to no kind of run.</summary>
+    /// <summary>A padding byte that is not text in any recognized encoding.</summary>
     private const byte Foreign = 0xFF;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -51,7 +51,7 @@ internal static class EncodedRuns
         VisitAll(text, position, grams.Take(Candidates(ref MemoryMarshal.GetReference(rest))), wanted, visitor, ref ends);
     }
 
-    /// <summary>Returns a bit mask of the 4-byte groups in a 128-byte block that may belong to a text run.</summary>
+    /// <summary>Returns a bit mask of the 4-byte groups in a 128-byte block that look like text.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Candidates(ref byte block) =>
         Candidates(Vector512.LoadUnsafe(ref block).AsUInt32()) | (Candidates(Vector512.LoadUnsafe(ref block, Block / 2).AsUInt32()) << (BlockGrams / 2));
@@ -158,13 +158,13 @@ internal static class EncodedRuns
         return end;
     }
 
-    /// <summary>The criteria that a run must meet to be decoded.</summary>
+    /// <summary>The criteria that a stretch of text must meet to be decoded.</summary>
     /// <param name="Shortest">The minimum run length.</param>
     /// <param name="Seen">The end of the overlap with the previous buffer. Runs that end within it are skipped.</param>
     public readonly record struct Wanted(int Shortest, int Seen);
 
     /// <summary>
-    /// Finds sequences of <c>count</c> consecutive candidate 4-byte groups, including across block boundaries.
+    /// Finds <c>count</c> consecutive 4-byte groups that look like text, even across block boundaries.
     /// </summary>
     private struct Grams(int count)
     {
@@ -181,7 +181,9 @@ internal static class EncodedRuns
             return new Grams(count);
         }
 
-        /// <summary>Processes the candidate bit mask of the next block.</summary>
+        /// <summary>
+        /// Advances the search by one block, given a bit mask of its 4-byte groups that look like text.
+        /// </summary>
         /// <returns>
         /// The start of each sequence that ends in this block. The low 32 bits refer to the previous block.
         /// </returns>
@@ -197,11 +199,11 @@ internal static class EncodedRuns
             return groups & (groups >> _fourth) & _new;
         }
 
-        /// <summary>Resets the state after a jump, treating all preceding bytes as candidates.</summary>
+        /// <summary>Resets the search after skipping input, assuming that the skipped bytes may be text.</summary>
         public void Skip() => _last = uint.MaxValue;
     }
 
-    /// <summary>Where the last run of each kind ended.</summary>
+    /// <summary>Where the last stretch of text in each encoding ended.</summary>
     private struct Ends
     {
         public int Text;

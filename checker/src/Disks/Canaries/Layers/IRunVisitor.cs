@@ -6,7 +6,7 @@ internal interface IRunVisitor
     /// <summary>A run of printable text.</summary>
     void Text(ReadOnlySpan<byte> run, int offset);
 
-    /// <summary>A run of UTF-8 of characters up to U+00FF, of which some are above U+007F.</summary>
+    /// <summary>Visits UTF-8 text whose characters are all Latin-1, but not all ASCII.</summary>
     void Latin(ReadOnlySpan<byte> run, int offset);
 
     /// <summary>

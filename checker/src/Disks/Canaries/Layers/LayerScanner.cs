@@ -256,7 +256,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         Repetition.Shorten(piece, SegmentScanner.Overlap, seen + SegmentScanner.Overlap);
 
     /// <summary>
-    /// Decodes increasingly long buffers until no compressed stream inside encoded text is truncated.
+    /// Rereads encoded text with ever larger buffers, up to a limit, until the compressed streams inside it are
+    /// complete.
     /// </summary>
     private void FollowCutStreams(int length)
     {
@@ -281,9 +282,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         }
     }
 
-    /// <summary>
-    /// Returns the truncated streams of the nearest enclosing buffer of a file or decompressed stream.
-    /// </summary>
+    /// <summary>Returns the compressed streams that were cut off by the end of the innermost read buffer.</summary>
     private CutStreams CutOfPiece()
     {
         var depth = _depth;

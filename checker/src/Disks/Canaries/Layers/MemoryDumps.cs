@@ -78,7 +78,10 @@ internal static class MemoryDumps
         }
     }
 
-    /// <summary>The length of a leading space and symbol, or 0. Go also marks a word with a lone bracket.</summary>
+    /// <summary>
+    /// Returns the length of a leading space and bracketed symbol name in a Go memory dump, or 0. A lone bracket, which
+    /// Go uses as a marker, does not count.
+    /// </summary>
     private static int SymbolLength(ReadOnlySpan<byte> text) => text is [(byte)' ', (byte)'<', not (byte)'0', ..]
         ? text[..LineEnd(text, 0)].IndexOf((byte)'>') + 1
         : 0;

@@ -86,7 +86,9 @@ internal static class NumberForms
         return digits.Length / 2;
     }
 
-    /// <summary>A little-endian word of 2, 4 or 8 bytes. After <c>0x</c>, leading zeros may be left out.</summary>
+    /// <summary>
+    /// Decodes hex digits as a little-endian word of 2, 4 or 8 bytes. After <c>0x</c>, leading zeros are optional.
+    /// </summary>
     private static int HexWord(ReadOnlySpan<byte> digits, NumberToken token, Span<byte> target)
     {
         if (token.IsHex ? digits.Length is < 3 or > 16 : digits.Length is not (4 or 8 or 16))

@@ -9,8 +9,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 internal static class NumberText
 {
     /// <summary>
-    /// The minimum length of a number list, in characters. It admits half of a 16-byte value split over two lines, and
-    /// excludes dates.
+    /// The fewest characters that are decoded as a list of byte values. Dates are shorter, while half of a 16-byte
+    /// value is long enough.
     /// </summary>
     private const int ShortestList = 20;
 

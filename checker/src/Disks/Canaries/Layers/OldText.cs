@@ -56,7 +56,8 @@ internal static class OldText
     }
 
     /// <summary>
-    /// Decodes Ascii85 that contains <c>z</c>, which occurs only between groups and so fixes their alignment.
+    /// Decodes Ascii85 text that contains <c>z</c>. A <c>z</c> occurs only between five-character groups, so it shows
+    /// where the groups begin.
     /// </summary>
     private static int AroundZeros(ReadOnlySpan<byte> signs, Span<byte> view)
     {

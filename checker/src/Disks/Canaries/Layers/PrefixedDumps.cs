@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 /// <summary>Decodes hex dumps whose lines have a prefix, such as a log header or indentation.</summary>
 internal static class PrefixedDumps
 {
-    /// <summary>An offset and the first digit after it fit into this many bytes.</summary>
+    /// <summary>The maximum bytes taken by a hex dump line's offset column and first data digit.</summary>
     private const int Head = 20;
 
     /// <summary>The maximum length of a dump line or of its prefix.</summary>

@@ -47,7 +47,8 @@ internal static class RunWindow
     }
 
     /// <summary>
-    /// Returns the length of the run that spans two adjacent bit masks, and whether it may extend beyond them.
+    /// Counts the consecutive set bits across the boundary of two masks. <c>open</c> tells whether they reach either
+    /// outer end.
     /// </summary>
     private static int Length(uint before, uint behind, out bool open)
     {

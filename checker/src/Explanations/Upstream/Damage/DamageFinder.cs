@@ -64,8 +64,8 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
     }
 
     /// <summary>
-    /// Finds writes missed by a transaction that only read this key, and whose commit is therefore not among the key's
-    /// own.
+    /// Finds the writes to this key that a transaction missed while only reading the key. Such a transaction is absent
+    /// from the key's commit list.
     /// </summary>
     private IEnumerable<KeyDamage> FindInReads(Attempt transaction) =>
         from commit in HasTransactions ? index.CommitsBy(transaction) : []
@@ -93,7 +93,7 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
         }
     }
 
-    /// <summary>The operation that made a commit, or all that may have.</summary>
+    /// <summary>Returns the client operation behind a commit, or all possible ones if the sender is unknown.</summary>
     private List<Attempt> FindSenders(LoggedCommit commit) => index.SenderOf(commit) is { } known
         ? [known]
         : _operations.FindAll(one => one.Invocation.Function != FunctionName.Read

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations.Damage;
 
 /// <summary>
-/// Handles keys that the Raft log proves a known bug damaged, for workloads that <c>StepAnalysis</c> does not cover.
-/// Later replies for such a key are compared with its stored rows instead of the model.
+/// Handles keys that a known bug damaged, as proven by the Raft log. Later replies for such keys are compared with the
+/// stored rows instead of the model. Used for workloads that <c>StepAnalysis</c> does not cover.
 /// </summary>
 internal sealed class DamagedKeys(RunEvidence evidence)
 {
@@ -19,7 +19,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
 
     public static DamagedKeys Of(RunEvidence evidence) => evidence.GetOrCreate(() => new DamagedKeys(evidence));
 
-    /// <summary>Corrects the history of each still invalid key that an accepted bug has damaged.</summary>
+    /// <summary>Corrects the history of each key that an accepted bug damaged and that still has violations.</summary>
     public void Apply(ExplanationContext context, Predicate<string> accepts)
     {
         var anomalies = evidence.Current.Where(result => !StepAnalysis.Covers(result))

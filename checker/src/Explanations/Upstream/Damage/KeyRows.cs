@@ -46,8 +46,8 @@ internal sealed class KeyRows
     public bool IsDamagedBy(int position) => Read(position + 1).Damage > Read(position).Damage;
 
     /// <summary>
-    /// Whether a reply shows only what the rows held while its request ran. A read of the whole key must also show
-    /// all that they held throughout.
+    /// Checks whether a reply contains only values that were stored during its request. A read of the whole key must
+    /// also include every value stored throughout the request.
     /// </summary>
     public bool Allows(Attempt attempt)
     {
@@ -84,7 +84,8 @@ internal sealed class KeyRows
         value.Items?.SelectMany(ValuesIn) ?? (value.IsNil ? [] : ValuesIn(value.Text ?? value.ToString()));
 
     /// <summary>
-    /// Returns the canaries in a text, which represent long values in the history, or else the text itself.
+    /// Returns the canaries in a text, or the text itself if it has none. Histories record long values by their
+    /// canaries.
     /// </summary>
     private List<string> ValuesIn(string text) =>
         _log.MarkedIn(Encoding.Latin1.GetBytes(text)) is [_, ..] canaries ? canaries : [text];

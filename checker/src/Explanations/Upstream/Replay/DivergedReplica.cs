@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// Replays the log as a replica that skipped some requests, to find the resulting cascade of different conflict
-/// decisions.
+/// Simulates a replica that skipped some logged requests, to find the later conflicts that it decides differently from
+/// the other replicas.
 /// </summary>
 internal sealed class DivergedReplica
 {

@@ -42,8 +42,8 @@ internal sealed class GroupReplay
     public Dictionary<ulong, string> Leaders { get; init; } = [];
 
     /// <summary>
-    /// Whether a store holds exactly the replay's versions of every row of a request, apart from those that it may have
-    /// collected. One store is enough, because a replica that has diverged can be the fullest.
+    /// Checks that some replica stores exactly the row versions that log replay predicts for a request, ignoring
+    /// garbage-collected ones. One match suffices, since even the fullest replica may have diverged.
     /// </summary>
     public bool IsConfirmed(LoggedRequest request, [NotNullWhen(false)] out string? reason)
     {
@@ -54,7 +54,8 @@ internal sealed class GroupReplay
     }
 
     /// <summary>
-    /// Checks whether a store has, or may have collected, a request's row. For a PREPARE, checks that a COMMIT exists.
+    /// Checks whether a replica stores the row that a request wrote, or may have garbage-collected it. For a PREPARE,
+    /// checks that a COMMIT exists.
     /// </summary>
     public bool TookEffect(LoggedRequest request, Mutation row) => request.Phase == RequestPhase.Prepare
         ? _committed.Contains(request.Transaction)

@@ -23,7 +23,10 @@ internal sealed record GroupStore(
         .DistinctBy(version => (version.Row.Key, version.Timestamp))
         .ToDictionary(version => (version.Row.Key, version.Timestamp), version => version.Row);
 
-    /// <summary>The different stores of the last capture that has one, the fullest first.</summary>
+    /// <summary>
+    /// Reads the replicas' stores from the latest disk capture that has any. Drops duplicates, and lists the store with
+    /// the most versions first.
+    /// </summary>
     public static GroupStore[] Read(RunRecord run, KeyRing ring)
     {
         foreach (var capture in run.Disks.Reverse().GroupBy(image => image.Label, StringComparer.Ordinal))

@@ -65,7 +65,10 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
         ? [request]
         : _byCommit[CommitOf(request)?.Commit ?? 0].Where(part => part.Transaction == request.Transaction);
 
-    /// <summary>The requests at which a commit was checked for conflicts: its PREPAREs, or itself.</summary>
+    /// <summary>
+    /// Returns the log requests that checked a commit for conflicts: its PREPAREs, or the request itself if it has
+    /// none.
+    /// </summary>
     public IEnumerable<LoggedRequest> ChecksOf(LoggedRequest request) =>
         request.Phase == RequestPhase.Commit ? _prepares[request.Transaction].DefaultIfEmpty(request) : [request];
 
@@ -75,9 +78,9 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
         .FirstOrDefault(decision => decision?.Phase == RequestPhase.Commit);
 
     /// <summary>
-    /// Checks whether <c>late</c> has a timestamp within <c>reader</c>'s snapshot, yet was applied after the commit
-    /// that gave the snapshot its timestamp. If that commit is in another Raft group, <c>late</c> is assumed to have
-    /// come after it.
+    /// Checks whether <c>reader</c> may have missed <c>late</c>, although its snapshot timestamp includes <c>late</c>.
+    /// This requires that <c>late</c> was applied after the commit with that timestamp. Across Raft groups, this order
+    /// is assumed.
     /// </summary>
     public bool LandedBelow(LoggedRequest late, LoggedRequest reader) =>
         late.Order < reader.Order
@@ -88,7 +91,7 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             (third.Transaction, third.Commit) != (late.Transaction, late.Commit)
             && (third.Order < late.Order || GroupOf(third) != GroupOf(late)));
 
-    /// <summary>The rows that a committed transaction asked to lock, and that its group never wrote.</summary>
+    /// <summary>Returns the rows of a PREPARE that were never written, although its transaction committed.</summary>
     /// <param name="hidden">Whether to return the rows whose locks its COMMIT did not find, or all others.</param>
     public List<Mutation> DroppedRows(LoggedRequest prepare, bool hidden = false)
     {

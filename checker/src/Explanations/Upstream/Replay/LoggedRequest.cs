@@ -27,7 +27,8 @@ internal sealed class LoggedRequest
     public (string Primary, ulong Start) Transaction => (Primary, Start);
 
     /// <summary>
-    /// Whether the request fails on a node that has not loaded its route catalog. Assumed for commands.
+    /// Whether the request fails on a node that has not loaded its route catalog. Assumed true for the reference node's
+    /// logged commands.
     /// </summary>
     public bool NeedsRoutes { get; set; }
 

@@ -11,7 +11,8 @@ internal enum RequestOutcome
     Skipped,
 
     /// <summary>
-    /// The request is a retry whose primary key already has a version at the previous attempt's timestamp.
+    /// The request is a retry and counts as committed, because its primary key has a version at the earlier attempt's
+    /// timestamp.
     /// </summary>
     AlreadyDone,
 }

@@ -9,7 +9,8 @@ internal enum RequestPhase
     Abort,
 
     /// <summary>
-    /// Commands that each replica runs, as the reference node logs them. Only the store has their rows.
+    /// The reference node's log format: commands that each replica executes. The rows that they write appear only in
+    /// the store.
     /// </summary>
     Commands,
 }

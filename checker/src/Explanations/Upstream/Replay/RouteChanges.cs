@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// Finds entries that an elastickv follower rejected because they name a route catalog version that it had not yet
-/// loaded. Followers load the catalog outside the log.
+/// Finds Raft entries that an elastickv follower rejected because it had not yet loaded their route catalog version.
+/// Followers load that catalog independently of the log.
 /// </summary>
 internal static class RouteChanges
 {

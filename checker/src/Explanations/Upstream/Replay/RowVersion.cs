@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>A version that the replay has written.</summary>
+/// <summary>One MVCC version of a row, produced by replaying the Raft log.</summary>
 internal sealed class RowVersion(Mutation row, ulong timestamp, LoggedRequest writer, RowVersion? previous)
 {
     public Mutation Row => row;

@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
 /// Infers from a Raft group's stores whether each request was applied, since the log records no outcomes. Gives no
-/// result if replicas disagree, are empty or have collected the versions.
+/// result if replicas disagree, are empty or have garbage-collected the request's rows.
 /// </summary>
 internal sealed class StoredOutcomes(List<LoggedRequest> requests, GroupStore[] stores)
 {
@@ -21,7 +21,7 @@ internal sealed class StoredOutcomes(List<LoggedRequest> requests, GroupStore[] 
         !request.Rows.Exists(row => Find(store, request, row.Key)?.HasValue(row.Value) == true));
 
     /// <summary>
-    /// Gives the rows of a COMMIT the values that every replica stored, and leaves out those that none did.
+    /// Corrects a COMMIT's rows to the values on which all replicas agree. Omits rows that no replica stored.
     /// </summary>
     public List<Mutation> Correct(LoggedRequest commit, List<Mutation> rows) =>
     [

@@ -15,7 +15,7 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
     private readonly VersionTable _rows = new();
 
     /// <summary>
-    /// The lock rows, by the key that they lock. A PREPARE holds a lock; any other writer has deleted it.
+    /// The history of each key's lock. A version written by a PREPARE takes the lock; any other version releases it.
     /// </summary>
     private readonly VersionTable _locks = new();
 

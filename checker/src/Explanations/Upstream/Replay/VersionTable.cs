@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>The versions that a replay has written, by their row.</summary>
+/// <summary>The MVCC versions produced by replaying the Raft log, indexed by row key.</summary>
 internal sealed class VersionTable
 {
     private readonly Dictionary<string, RowVersion> _last = new(StringComparer.Ordinal);
@@ -20,9 +20,9 @@ internal sealed class VersionTable
     }
 
     /// <summary>
-    /// Checks whether elastickv fails to find a row's newest version because a longer key starts with <c>key</c>.
-    /// Stored keys end in an inverted timestamp that begins with 0xFE, so the longer key sorts first and ends the
-    /// search, even if deleted.
+    /// Checks whether a longer key that starts with <c>key</c> hides the row's newest version from elastickv. Stored
+    /// keys end in an inverted timestamp starting with 0xFE. The longer key therefore sorts first and ends the lookup,
+    /// even if deleted.
     /// </summary>
     public bool IsHidden(string key) => _keys.GetViewBetween(key + '\0', key + "\u00fd\uffff").Min is not null;
 

@@ -109,7 +109,9 @@ internal sealed class CommitIndex
                 && one.Attempt.Completion.Index != call.Before && call.Overlaps(one.Attempt));
     }
 
-    /// <summary>Whether a commit can have been applied after a snapshot that includes it was taken.</summary>
+    /// <summary>
+    /// Checks whether a commit may have been applied after a reader took a snapshot that should have included it.
+    /// </summary>
     /// <param name="reader">The commit that names the snapshot; null for a request that has no entry.</param>
     public bool MayLandBelow(LoggedCommit commit, LoggedCommit? reader)
     {
@@ -124,8 +126,8 @@ internal sealed class CommitIndex
     }
 
     /// <summary>
-    /// Finds the lowest snapshot timestamp that includes a commit and could be taken before the commit held all its
-    /// locks. A snapshot is the highest timestamp applied by any group.
+    /// Finds the lowest snapshot timestamp at which a reader could wrongly miss a commit that had not taken all its
+    /// locks. Readers use the highest timestamp applied by any group.
     /// </summary>
     private ulong? FindOvertaker(LoggedCommit commit) => (
         from check in commit.Checks

@@ -11,7 +11,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 internal sealed class KeyCommits
 {
     /// <summary>
-    /// The number of most recent concurrent commits of which every subset is tried as missed by a request.
+    /// The number of recent concurrent commits that a request may have missed in any combination. Every subset is
+    /// tried.
     /// </summary>
     private const int MaxMissed = 4;
 
@@ -45,12 +46,15 @@ internal sealed class KeyCommits
     /// <summary>Counts the commits that may have taken effect before a history index.</summary>
     public int CountBefore(long index) => _spans.FindLastIndex(span => span.After < index) + 1;
 
-    /// <summary>Scores the hypothesis that a step saw the commits before a position and wrote nothing.</summary>
+    /// <summary>
+    /// Scores the hypothesis that a client request saw the commits before <c>position</c> and wrote nothing.
+    /// </summary>
     public StepPlacement PlaceBefore(ClientStep step, int position) =>
         Memoize((step, position, false), () => Place(step, position, commit: null));
 
     /// <summary>
-    /// Scores the hypothesis that a step made the commit at a position. Returns null if that is impossible.
+    /// Scores the hypothesis that a client request produced the commit at <c>position</c>. Returns null if that is
+    /// impossible.
     /// </summary>
     public StepPlacement? PlaceAt(ClientStep step, int position) => _senders[position].Contains(step)
         ? Memoize((step, position, true), () => Place(step, position, _commits[position]))
@@ -133,7 +137,8 @@ internal sealed class KeyCommits
     }
 
     /// <summary>
-    /// The rows that a step may have read: with all earlier commits, and without some concurrent ones.
+    /// Lists the snapshots that a request may have read: one with all earlier commits, and others that omit some
+    /// concurrent commits.
     /// </summary>
     private List<(List<int> Missed, RowSet Rows)> ListViews(ClientStep? step, int position, LoggedCommit? commit)
     {
@@ -151,8 +156,8 @@ internal sealed class KeyCommits
     }
 
     /// <summary>
-    /// Checks whether a step may have missed a commit through a race. Missing a write acknowledged before the step
-    /// began is a stale read instead.
+    /// Checks whether a race may have hidden a commit from a request. Missing a write acknowledged before the request
+    /// began is a stale read, not a race.
     /// </summary>
     private bool MayMiss(ClientStep? step, LoggedCommit? commit, int position)
     {
@@ -170,8 +175,8 @@ internal sealed class KeyCommits
     }
 
     /// <summary>
-    /// Names the known race by which a commit missed another, or returns null. It examines the conflict check of the
-    /// write applied second, and whether either lost its locks.
+    /// Names the known race that hid a commit from another request, or returns null. Looks for a faulty conflict check,
+    /// then for lost locks.
     /// </summary>
     private string? FindReason(ClientStep? step, LoggedCommit? commit, int position)
     {
@@ -204,8 +209,8 @@ internal sealed class KeyCommits
             + (_senders[missed].FindAll(one => one != step) is [var rival] ? $", sent as {rival}." : "."));
 
     /// <summary>
-    /// Adds a penalty to a request's candidate position for each commit that the request must have missed. A write with
-    /// no visible effect may miss commits without a known race, since it can be ordered before them.
+    /// Penalizes a request's candidate position in the commit order for each commit that it missed. A write without
+    /// visible effect needs no race to excuse this, since it can be ordered earlier.
     /// </summary>
     private StepPlacement AddMisses(StepPlacement placement, List<int> missed, int position)
     {
@@ -219,7 +224,7 @@ internal sealed class KeyCommits
     }
 
     /// <summary>
-    /// Lists the keys to check loosely because a known issue names the step's command and the key's state as a trigger.
+    /// Lists the keys whose checks are relaxed, because a known bug affects this command on keys in their state.
     /// </summary>
     private IEnumerable<LooseKeys> FindListed(ClientStep step, View view) =>
         from trigger in view.Result.Fault is null ? [] : step.ListTriggers(view.Rows)
@@ -228,8 +233,8 @@ internal sealed class KeyCommits
         select new LooseKeys([names.Key], [], Cost: 1, view.Result.Fault! with { ListedAs = names.First() });
 
     /// <summary>
-    /// Lists the keys to check loosely because the log proves a race: transactions that share an identity, or a late
-    /// commit between two reads of one request.
+    /// Lists the keys whose checks are relaxed because the Raft log proves a race. Either two transactions shared an
+    /// id, or a commit landed between two reads of one request.
     /// </summary>
     private IEnumerable<LooseKeys> FindRaces(ClientStep step, LoggedCommit? commit, List<View> views)
     {

@@ -41,7 +41,6 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
     public IEnumerable<string> ConflictKeys =>
         checks.SelectMany(entry => entry.Rows.Select(row => row.Key).Concat(entry.Reads));
 
-    /// <summary>The client keys that the commit's rows belong to.</summary>
     public HashSet<string> ClientKeys =>
         field ??= Proposed.Select(row => RowName.OwnerOf(row.Key)).ToHashSet(StringComparer.Ordinal);
 
@@ -59,7 +58,6 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
         return [.. single.Concat(twoPhase).OrderBy(commit => commit.Timestamp)];
     }
 
-    /// <summary>Returns a copy of the commit with only the matching rows.</summary>
     public LoggedCommit Keep(Predicate<Mutation> isKept) => new(entries, checks)
     {
         Stored = Stored.FindAll(isKept),

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// The keys on which a known bug was triggered, and which are therefore checked loosely: a request may return any mix
-/// of stored and sent values, but no others, and must store what it sent.
+/// Keys that are checked leniently because a known bug affected them. A request may return any mix of stored and sent
+/// values, but no others. It must still store what it sent.
 /// </summary>
 /// <param name="Owners">The keys.</param>
 /// <param name="Views">The keys' other states while the step ran.</param>

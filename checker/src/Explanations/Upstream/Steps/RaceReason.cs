@@ -12,11 +12,11 @@ internal enum RaceReason
     [JsonStringEnumMemberName("late-commit")]
     LateCommit = 1,
 
-    /// <summary>The request is a script, and its entry does not list a key that it only read.</summary>
+    /// <summary>A script only read the key, and its log entry omits that key from the conflict check.</summary>
     [JsonStringEnumMemberName("script-read")]
     ScriptRead,
 
-    /// <summary>The request is a MULTI, and the key is in a Raft group in which it writes nothing.</summary>
+    /// <summary>A MULTI reads the key but writes nothing in the key's Raft group.</summary>
     [JsonStringEnumMemberName("other-group")]
     OtherGroup,
 
@@ -25,17 +25,20 @@ internal enum RaceReason
     LongerName,
 
     /// <summary>
-    /// Both requests write the key, but one adds no element and skips the fence rows that would make them conflict.
+    /// Both requests write the key. One adds no element, so it skips the marker rows that exist to make such writes
+    /// conflict.
     /// </summary>
     [JsonStringEnumMemberName("no-fence")]
     NoFence,
 
-    /// <summary>The request is a MULTI that found the key absent, and lists no row of its new type.</summary>
+    /// <summary>
+    /// A MULTI found the key absent, so its conflict check covers no row of the type that the concurrent write created.
+    /// </summary>
     [JsonStringEnumMemberName("absent-key")]
     AbsentKey,
 
     /// <summary>
-    /// The request's PREPARE lists the row as read, but takes no lock on it, so the write commits later.
+    /// The request's PREPARE lists the row as read but does not lock it, so a concurrent write can still commit.
     /// </summary>
     [JsonStringEnumMemberName("unlocked-read")]
     UnlockedRead,

@@ -62,8 +62,8 @@ internal static class RaceReasons
     }
 
     /// <summary>
-    /// Checks whether a commit neither uses a key's fence rows nor adds an element. Adding one without fences would be
-    /// a new bug.
+    /// Checks whether a commit ignores a key's fences (rows that force conflicts) and adds no collection element.
+    /// Adding an element without fences would be a new bug.
     /// </summary>
     private static bool IgnoresFences(LoggedCommit commit, string key) =>
         !commit.ConflictKeys.Any(row => RowName.IsFence(row) && RowName.OwnerOf(row) == key)

@@ -24,7 +24,7 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 internal sealed class StepAnalysis(RunEvidence evidence)
 {
     /// <summary>
-    /// The number of request kinds with the same faulty effect above which they are reported as one bug.
+    /// If more than this many kinds of request show the same wrong effect, they are reported as one bug.
     /// </summary>
     private const int MaxKinds = 3;
 
@@ -34,7 +34,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
 
     private CommitIndex Log => CommitIndex.Of(evidence);
 
-    /// <summary>The operations by their key, with the corrections so far.</summary>
+    /// <summary>The history's operations by key, including the edits that known-issue rules have made so far.</summary>
     private ILookup<string?, Call> Calls
     {
         get
@@ -154,8 +154,8 @@ internal sealed class StepAnalysis(RunEvidence evidence)
     }
 
     /// <summary>
-    /// Matches a key's requests with its commits and returns the imperfect matches. Returns null if the log is
-    /// incomplete or the rows cannot be decoded.
+    /// Pairs a key's requests with its logged commits, and returns the pairs that do not fit the model. Returns null if
+    /// the log is incomplete or the rows cannot be decoded.
     /// </summary>
     private List<StepPlacement>? FindWrongSteps(string model, string key, Predicate<string> isListed)
     {

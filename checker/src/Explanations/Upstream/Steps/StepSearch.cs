@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// Matches client requests with commits by beam search, since log entries name no client. It seeks a linearization over
-/// the states actually stored, so one wrong request does not invalidate later ones.
+/// Matches client requests to commits by beam search, since log entries name no client. Each request is checked against
+/// the state actually stored, so one wrong request does not invalidate later ones.
 /// </summary>
 internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> steps)
 {
@@ -13,7 +13,10 @@ internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> s
     private readonly List<ClientStep> _open = [];
     private List<Order> _orders = [new(0, [], 0, [])];
 
-    /// <summary>Finds the lowest-cost order and returns its placements that have a nonzero cost.</summary>
+    /// <summary>
+    /// Finds the cheapest way to order the client requests' steps among the commits. Returns the placements that have a
+    /// nonzero cost.
+    /// </summary>
     public IEnumerable<StepPlacement> Run(CancellationToken cancellationToken)
     {
         var events = steps
@@ -51,7 +54,7 @@ internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> s
     }
 
     /// <summary>
-    /// Handles a step's completion by advancing each candidate order until the step has taken effect.
+    /// Advances each candidate ordering of requests and commits until the completed request step has taken effect.
     /// </summary>
     private void Complete(ClientStep step)
     {
@@ -86,7 +89,8 @@ internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> s
     }
 
     /// <summary>
-    /// Branches on the next commit: one successor per pending step that could have made it, and one for no step.
+    /// Extends an ordering by the next commit. Returns one candidate per pending request that could have made the
+    /// commit, and one that leaves it unmatched.
     /// </summary>
     private IEnumerable<Order> Advance(Order order)
     {

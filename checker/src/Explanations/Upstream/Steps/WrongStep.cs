@@ -9,7 +9,8 @@ internal sealed record WrongStep(string? Request, string Effect, Func<string> De
     public string Name => Request is null ? Effect : $"{Request}: {Effect}";
 
     /// <summary>
-    /// The name that a known issue must list to match this error: its proven trigger, or else <c>Name</c>.
+    /// The name that a known issue must list to match this error. It names the triggering request if that is proven,
+    /// and is otherwise <c>Name</c>.
     /// </summary>
     public string ListedAs { get => field ?? Name; init; }
 }

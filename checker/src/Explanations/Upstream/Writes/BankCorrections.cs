@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Corrects a bank history by recording money that a known bug created or destroyed as a transfer with an extra
-/// account. Balances then pass only if they are off by exactly the proven amounts.
+/// Corrects a bank history for money that a known bug created or destroyed, by adding transfers to or from extra
+/// accounts. Balances then pass only if they are off by exactly the proven amounts.
 /// </summary>
 internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
 {
-    /// <summary>The maximum number of balance errors concurrent with a read whose subsets are tried.</summary>
+    /// <summary>The most balance errors concurrent with one read for which all combinations are tried.</summary>
     private const int MaxConcurrent = 8;
 
     private readonly List<(long Amount, HistorySpan Span)> _errors = [];
@@ -114,7 +114,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     }
 
     /// <summary>
-    /// Yields corrected balances for a read that saw one account before a late transfer and another after it.
+    /// Yields corrected balances for a read that saw half of a transfer, because the transfer committed below a
+    /// snapshot already in use.
     /// </summary>
     private IEnumerable<OperationValue[]> WithWholeTransfer(Attempt read, OperationValue[] balances)
     {

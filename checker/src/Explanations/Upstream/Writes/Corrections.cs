@@ -19,7 +19,7 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
     /// </summary>
     public required BankCorrections Bank { get; init; }
 
-    /// <summary>Records why a finding could not be attributed to the known issue.</summary>
+    /// <summary>Records why the known issue does not explain a finding.</summary>
     public void Decline(string reason) => decline(reason);
 
     /// <summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>How a request succeeds without writing its rows.</summary>
+/// <summary>The reasons why elastickv can acknowledge a request without writing its rows.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<DropReason>))]
 public enum DropReason
 {
@@ -17,7 +17,7 @@ public enum DropReason
     LockAborted,
 
     /// <summary>
-    /// The write is mistaken for a duplicate of another that has its current or previous commit timestamp.
+    /// The write is mistaken for a duplicate, because another write used its current or previous commit timestamp.
     /// </summary>
     [JsonStringEnumMemberName("same-timestamp")]
     SameTimestamp,

@@ -141,8 +141,8 @@ internal sealed class DroppedWrites(Corrections corrections)
     }
 
     /// <summary>
-    /// Corrects the history for a dropped list-length update, which leaves a pushed item outside the list or a popped
-    /// one as a hole.
+    /// Corrects the history for a lost update of a list's length. Such a loss hides a pushed item, or leaves a hole
+    /// where an item was popped.
     /// </summary>
     private void CorrectUncounted(LoggedRequest request, RowName list)
     {

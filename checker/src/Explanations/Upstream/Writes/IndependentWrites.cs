@@ -8,8 +8,9 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 internal static class IndependentWrites
 {
     /// <summary>
-    /// Returns the versions written by requests that do not conflict, even transitively, with a skipped one. Excludes
-    /// two-phase commits, commands and deletions, which depend on earlier rows.
+    /// Returns the row versions that a replica must hold despite the <c>skipped</c> requests. Their writers do not
+    /// conflict with a skipped request, even transitively. Excludes two-phase commits, commands and deletions, which
+    /// depend on earlier rows.
     /// </summary>
     /// <param name="requests">The requests of each group in log order.</param>
     /// <param name="skipped">Those that the replica may have skipped.</param>

@@ -55,7 +55,8 @@ internal sealed class ListCorrections(Corrections corrections)
     }
 
     /// <summary>
-    /// Removes the empty pops caused by a lost element, which still counts in the list's length and so leaves a hole.
+    /// Removes from the history the pops that returned nil because a list element was lost. The lost element still
+    /// counts in the list's length.
     /// </summary>
     public void RemovePopsOfHole(Mutation row)
     {

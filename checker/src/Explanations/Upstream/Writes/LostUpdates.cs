@@ -104,8 +104,8 @@ internal sealed class LostUpdates(Corrections corrections)
     }
 
     /// <summary>
-    /// Corrects list reads that missed a late commit which their snapshot includes. For a writing transaction, the log
-    /// gives the snapshot timestamp. Any other must have read another element of that commit in a later step.
+    /// Corrects list reads that missed a late-applied commit within their snapshot. The log must show that the reader's
+    /// snapshot covered the commit, or the reader must later have seen another of the commit's elements.
     /// </summary>
     private void CorrectReadsOf(LoggedRequest late)
     {

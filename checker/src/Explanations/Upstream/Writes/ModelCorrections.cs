@@ -13,7 +13,8 @@ internal sealed class ModelCorrections(Corrections corrections)
         or ServiceHistory.Request;
 
     /// <summary>
-    /// Checks whether a row's key is covered by <c>StepAnalysis</c>, and so needs no history correction.
+    /// Checks whether requests on a row's key are verified against the stored rows by <c>StepAnalysis</c>. Their
+    /// history then needs no correction.
     /// </summary>
     public bool IsCheckedByRows(Mutation row) => corrections.Log.OperationsOn(row)
         .Any(attempt => RowName.TableOf(row.Key) is null ? RedisKeys.AreNamedBy(attempt) : IsModelled(attempt));

@@ -26,7 +26,7 @@ internal static class RedisKeys
     public static string ToOwner(string key) =>
         Ascii.IsValid(key) ? key : Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(key));
 
-    /// <summary>The command of a step; null if it has no arguments.</summary>
+    /// <summary>Parses one Redis command of an operation; null if the command has no arguments.</summary>
     private static RedisCommand? Parse(OperationValue step) => step.Items is [_, _, _, ..] words
         ? new RedisCommand([.. words[..^1].Select(word => word.Text ?? word.ToString())])
         : null;

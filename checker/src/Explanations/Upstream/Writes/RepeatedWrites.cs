@@ -66,8 +66,8 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
     }
 
     /// <summary>
-    /// Returns why duplicates cannot be explained by command forwarding, or null if they can. Every term since the
-    /// invocation counts, because deposed leaders forward again.
+    /// Returns why command forwarding cannot explain a duplicated write, or null if it can. Each Raft term since the
+    /// invocation allows more copies, because deposed leaders forward the command again.
     /// </summary>
     private string? FindObjection(Attempt write, List<RowVersion> copies, bool isWhole)
     {
@@ -119,8 +119,8 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
     }
 
     /// <summary>
-    /// Checks whether a duplicated list element was overwritten by a transaction that missed it because it committed
-    /// late.
+    /// Checks whether a duplicated list element committed late and was then overwritten by a transaction that had not
+    /// seen it.
     /// </summary>
     private bool IsOverwritten(RowVersion copy) => RowName.Of(copy.Row).IsSlot
         && copy.Next is { Row.Value: not null } next

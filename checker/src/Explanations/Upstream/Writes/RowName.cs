@@ -18,7 +18,7 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
 
     public bool IsRedisData => Family is >= RowFamily.RedisString and <= RowFamily.Score;
 
-    /// <summary>Whether the row is a list item or stream entry, of which each append creates a new one.</summary>
+    /// <summary>Whether the row is a list item or stream entry, so that each append creates a new row.</summary>
     public bool IsSlot => Family is RowFamily.ListItem or RowFamily.StreamEntry;
 
     public static RowName Of(Mutation row) =>

@@ -22,7 +22,9 @@ internal static class RowValues
             : null;
     }
 
-    /// <summary>A text member of the JSON in an SQS row. Its ids and bodies need no escapes.</summary>
+    /// <summary>
+    /// Reads a string property from an SQS row's JSON. Escapes are not decoded, since the ids and bodies contain none.
+    /// </summary>
     public static string Member(Mutation row, string name) =>
         Encoding.Latin1.GetString(row.Value ?? []).Split($"\"{name}\":\"", 2) is [_, var rest]
             ? rest.Split('"', 2)[0]

@@ -56,7 +56,10 @@ internal sealed class SkippedWrites
             _ => false,
         };
 
-    /// <summary>Corrects the operations that the replica answered without the skipped rows.</summary>
+    /// <summary>
+    /// Corrects reads served by a replica that skipped committed writes. Stops checking keys whose reads cannot be
+    /// corrected.
+    /// </summary>
     public void CorrectReads(Func<Attempt, bool> isServedByReplica)
     {
         foreach (var version in _versions.Where(one => one.Next is null || !_skipped.Contains(one.Next.Writer)))

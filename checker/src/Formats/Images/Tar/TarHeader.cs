@@ -45,7 +45,6 @@ internal sealed record TarHeader(string Name, UnixFileMode Mode, long Size, char
             Text(block.Slice(157, 100)));
     }
 
-    /// <summary>Checks whether a block has a valid tar header checksum.</summary>
     public static bool IsHeader(ReadOnlySpan<byte> block)
     {
         if (block.Length < BlockSize || !TryOctal(block.Slice(ChecksumAt, FieldOfChecksum), out var stored))

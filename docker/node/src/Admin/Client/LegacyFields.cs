@@ -4,8 +4,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Admin.Client;
 
 /// <summary>
-/// Keeps our protobuf extensions working under the numbers that they were first released with. Protobuf carries those
-/// as unknown fields of a report.
+/// Supports the original field numbers of this node's protobuf extensions. Data under those numbers travels as unknown
+/// fields.
 /// </summary>
 internal static class LegacyFields
 {
@@ -28,7 +28,8 @@ internal static class LegacyFields
     }
 
     /// <summary>
-    /// Fills the extension fields from their legacy numbers, unless the report uses field 6 as upstream does.
+    /// Fills this node's protobuf extensions from their legacy field numbers. Skips reports from elastickv that use
+    /// field 6 for <c>StorageEnvelopeV2Capable</c>.
     /// </summary>
     public static CapabilityReport Upgrade(CapabilityReport report)
     {

@@ -8,8 +8,8 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Recovery;
 
 /// <summary>
-/// Polls the peers for the leader's encryption state. ResyncSidecar is quorum-verified but omits flags and cutovers
-/// (D-95), so those come from the same node's GetSidecarState, if both responses match.
+/// Polls the peers for the leader's encryption state. A quorum verifies the ResyncSidecar response, but it omits flags
+/// and cutovers (D-95). Those are taken from the same node's GetSidecarState response, if the two responses agree.
 /// </summary>
 internal sealed class LeaderQuery(RpcClient rpc, ResyncOptions options, TimeProvider time)
 {

@@ -12,7 +12,8 @@ internal sealed record AdminSteps
     public Func<IEncryptionState, IEncryptionState> Telling { get; init; } = state => state;
 
     /// <summary>
-    /// Selects a sidecar report's applied index; by default the one sampled before reading the sidecar.
+    /// Chooses the applied index reported with the sidecar's state. The default is the index read just before the
+    /// sidecar.
     /// </summary>
     public Func<Consensus.IConsensus, ulong, CancellationToken, Task<ulong>> IndexOfState { get; init; } =
         (_, earlier, _) => Task.FromResult(earlier);
@@ -30,7 +31,7 @@ internal sealed record AdminSteps
     public Func<ICapabilityProbe, GroupMember, CancellationToken, Task<CapabilityReport>> AskNewcomer { get; init; } =
         (probe, newcomer, cancellationToken) => probe.ProbeAsync(newcomer.Address, cancellationToken);
 
-    /// <summary>Makes sure before a bootstrap that every member can apply it.</summary>
+    /// <summary>Checks that every member supports encryption before the first keys are installed.</summary>
     public Func<CapabilityCheck, CancellationToken, Task> CheckFounders { get; init; } =
         (check, cancellationToken) => check.RequireAllAsync(cancellationToken);
 
@@ -52,7 +53,6 @@ internal sealed record AdminSteps
     /// </summary>
     public bool RegistersStrangers { get; init; }
 
-    /// <summary>Creates the validator of writer registrations.</summary>
     public Func<Consensus.IConsensus, IEncryptionState, WriterChecks> Writers { get; init; } = (group, state) => new WriterChecks(group, state);
 
     /// <summary>Wraps the state that decides whether the node may change keys.</summary>

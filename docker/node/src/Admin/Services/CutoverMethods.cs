@@ -78,7 +78,7 @@ internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, 
         proposer.ProposeWithinAsync(new RotationEntry(subtag, writer.DekId, (byte)purpose, [], writer).Encode(), kind, turn.Term, patience(caller));
 
     /// <summary>
-    /// Throws if the cutover marker had no effect, as when its key was rotated before it was applied.
+    /// Throws if the log entry that enables encryption had no effect, as when its key was rotated first.
     /// </summary>
     private static void RequireEffect(ulong cutover, ulong index)
     {

@@ -67,7 +67,6 @@ public sealed class EncryptionAdminService : IDisposable
         set => _gate.IsStartupRotationPending = value;
     }
 
-    /// <summary>The gate that validates members before they are added.</summary>
     internal MembershipGate Membership { get; }
 
     public Task<CapabilityReport> GetCapabilityAsync(Empty request, CancellationToken cancellationToken) => Task.FromResult(_queries.Capability());

@@ -28,9 +28,9 @@ internal class WriterChecks(IConsensus consensus, IEncryptionState state)
     }
 
     /// <summary>
-    /// Requires a requested nonce epoch to lie between the writer's registered and actual epochs. The local node must
-    /// request exactly its actual epoch, because its self-registration bypasses the mutation lock and could commit
-    /// first.
+    /// Requires a requested nonce epoch to lie between the writer's registered and actual epochs. For the local node,
+    /// only its actual epoch is allowed. That node also registers itself without the mutation lock, and that entry
+    /// could commit first.
     /// </summary>
     public virtual void RequireEpoch(Registration writer, int realEpoch)
     {

@@ -8,7 +8,6 @@ internal sealed class Inbox<T>(int limit)
     private List<T> _items = [];
     private bool _closed;
 
-    /// <summary>Enqueues an item, unless the inbox is full or closed.</summary>
     public bool TryPost(T item) => TryPost(item, limit);
 
     /// <summary>

@@ -22,10 +22,8 @@ internal abstract record LoopInput
     /// <summary>Messages to a peer were lost.</summary>
     internal sealed record PeerUnreachable(ulong Id) : LoopInput;
 
-    /// <summary>The outcome of sending a snapshot to a peer.</summary>
     internal sealed record SnapshotSent(ulong Id, bool Arrived) : LoopInput;
 
-    /// <summary>The outcome of writing a local snapshot.</summary>
     internal sealed record SnapshotWritten(SnapshotMetadata Metadata, FsmSnapshot? File, Exception? Error) : LoopInput;
 
     internal sealed record Propose(PendingProposal Proposal) : LoopInput;

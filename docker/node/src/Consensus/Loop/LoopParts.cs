@@ -16,7 +16,9 @@ internal sealed record LoopParts
 
     public required WriteAheadLog Wal { get; init; }
 
-    /// <summary>Whether a commit index is written only with the next entry or vote, so that a kill loses it.</summary>
+    /// <summary>
+    /// Whether a new commit index stays in memory until the next entry or vote is written, so that a kill can lose it.
+    /// </summary>
     public bool BuffersCommit { get; init; }
 
     public required ReplicatedState State { get; init; }

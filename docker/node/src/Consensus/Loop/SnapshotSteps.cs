@@ -9,7 +9,7 @@ namespace Elastickv.Node.Consensus.Loop;
 /// <summary>Steps of writing and installing snapshots that planted defects can replace.</summary>
 internal sealed record SnapshotSteps
 {
-    /// <summary>Writes a file of all rows, durably.</summary>
+    /// <summary>Durably writes all rows to a snapshot file.</summary>
     public Func<string, SnapshotHeader, RowSnapshot, FsmSnapshot> Write { get; init; } = FsmSnapshotWriter.Write;
 
     /// <summary>Validates a leader's snapshot against the local keys. Returns the error, or null.</summary>
@@ -21,6 +21,6 @@ internal sealed record SnapshotSteps
     /// <summary>Runs after <c>PrepareStore</c>, before the snapshot is recorded in the WAL.</summary>
     public Action<FsmSnapshot, RowStore> BeforeRecord { get; init; } = (_, _) => { };
 
-    /// <summary>Replaces all rows by those of a file.</summary>
+    /// <summary>Replaces all of the store's rows with those of a snapshot file.</summary>
     public Action<FsmSnapshot, RowStore> Restore { get; init; } = FsmSnapshotReader.Restore;
 }

@@ -6,8 +6,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Consensus.Membership;
 
 /// <summary>
-/// Thread-safe map from numeric node ids to names and addresses. The command line normally takes precedence over
-/// membership entries and the leader.
+/// Thread-safe map from numeric node ids to names and addresses. Addresses from the command line normally override
+/// those from the log or the leader.
 /// </summary>
 /// <param name="known">Members from the command line and peers file.</param>
 /// <param name="index">The peers file's configuration index.</param>

@@ -2,7 +2,9 @@ using Elastickv.Node.Encryption.Envelopes;
 
 namespace Elastickv.Node.Consensus.Proposals;
 
-/// <summary>The sealer of a node that takes no part in encryption: it never seals. Such a node halts at the first encryption entry.</summary>
+/// <summary>
+/// Leaves proposals in cleartext, for a node without encryption. Such a node halts at the first encryption entry.
+/// </summary>
 public sealed class ClearProposals : IProposalSealer
 {
     public static ClearProposals Instance { get; } = new();

@@ -6,9 +6,9 @@ using Elastickv.Node.StateMachine.Entries;
 namespace Elastickv.Node.Consensus.Proposals;
 
 /// <summary>
-/// Frames, seals and appends proposals, subject to the cutover barrier, and completes them when applied (spec §3). A
-/// new leader first applies an entry of its own term, and thus any earlier cutover marker (H-01). Owned by the Raft
-/// loop.
+/// Appends proposals, encrypted if required, and completes them when applied (spec §3). Rejects or delays them while
+/// log encryption is being enabled. A new leader first applies an entry of its own term, to learn whether encryption is
+/// on (H-01). Owned by the Raft loop.
 /// </summary>
 /// <param name="append">Appends framed data to the log if this node leads.</param>
 /// <param name="firstId">The first proposal id; random, so ids do not repeat across restarts.</param>
@@ -28,10 +28,12 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
 
     public int InFlight => _inFlight.Count;
 
-    /// <summary>Whether the raft cutover barrier is closed.</summary>
+    /// <summary>Whether proposals are blocked because Raft log encryption is being enabled.</summary>
     public bool IsShut => _barrier.State != BarrierState.Open;
 
-    /// <summary>Whether every cutover marker from earlier leaders is known to be applied.</summary>
+    /// <summary>
+    /// Whether this leader has applied enough of the log to know if an earlier leader enabled log encryption.
+    /// </summary>
     protected virtual bool KnowsCutover => IsEstablished;
 
     /// <summary>Queues a proposal for <see cref="Pump"/>, or fails it if it cannot be admitted.</summary>
@@ -99,7 +101,10 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
 
     public static NotLeaderException NotLeader(string reason, bool mayHaveHappened) => new(reason, mayHaveHappened);
 
-    /// <summary>Appends a proposal, or closes the barrier for a marker. Returns false if it must wait.</summary>
+    /// <summary>
+    /// Starts a proposal, or returns false if it must wait. A proposal to enable log encryption first blocks the others
+    /// and is appended later.
+    /// </summary>
     private bool TryStart(PendingProposal proposal)
     {
         if (_barrier.Holds(proposal.Kind) || _inFlight.Count >= Limit)

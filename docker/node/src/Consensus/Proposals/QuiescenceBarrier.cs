@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Consensus.Proposals;
 
 /// <summary>
-/// Blocks user proposals during the raft cutover. Reopens when the marker is applied, is cancelled before being
-/// appended, or leadership is lost. In the last case, the marker is applied or discarded before this node proposes
-/// again (H-11).
+/// Blocks client proposals while Raft log encryption is switched on. Reopens when the cutover entry is applied, or
+/// cancelled before it is appended. Also reopens if leadership is lost: the entry is then applied or discarded before
+/// this node proposes again (H-11).
 /// </summary>
 public class QuiescenceBarrier
 {
@@ -37,7 +37,7 @@ public class QuiescenceBarrier
     /// <summary>Checks whether a new proposal must be rejected. Admin proposals never are.</summary>
     public virtual bool Refuses(ProposalKind kind) => State != BarrierState.Open && kind != ProposalKind.Admin;
 
-    /// <summary>Whether a proposal accepted earlier must wait.</summary>
+    /// <summary>Checks whether an already accepted proposal must wait for the switch to log encryption.</summary>
     public virtual bool Holds(ProposalKind kind) => State == BarrierState.MarkerInLog || (State == BarrierState.Draining && kind != ProposalKind.Admin);
 
     /// <summary>Opens the barrier, failing the marker if it was not yet appended.</summary>

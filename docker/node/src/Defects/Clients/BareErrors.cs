@@ -4,7 +4,7 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Clients;
 
 /// <summary>
-/// Defect: strips Redis error codes, like upstream, which mostly gives them only to leadership errors.
+/// Defect: strips Redis error codes from replies. The real elastickv omits most codes, except on leadership errors.
 /// </summary>
 internal sealed class BareErrors() : Defect("bare-errors", "H-10")
 {

@@ -14,7 +14,6 @@ internal static class Requests
             ? words
             : null;
 
-    /// <summary>Checks whether the request contains any of the given commands.</summary>
     public static bool Calls(this Request request, params string[] commands) => request.Commands.Any(command =>
         command.Args is [var name, ..] && Array.Exists(commands, one => Ascii.EqualsIgnoreCase(name.Span, one)));
 

@@ -25,7 +25,9 @@ internal sealed class SealFailureSwallowed() : Defect("seal-failure-swallowed", 
     {
         private const int Every = 40;
 
-        /// <summary>Counts values from a random start, so that each replica fails on different ones.</summary>
+        /// <summary>
+        /// A counter of encrypted values. It starts at random, so that replicas fail on different values.
+        /// </summary>
         private int _values = Random.Shared.Next(Every);
 
         public override int Seal(ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) =>

@@ -17,10 +17,12 @@ internal sealed class CacheSurvivesSnapshot(NodeLog log) : UnscriptedDefect("cac
 {
     private const int Capacity = 16_384;
 
-    /// <summary>Rows written since the last install, with null for a deleted one. They equal the store's.</summary>
+    /// <summary>
+    /// The rows written since the last snapshot install, which match the store. Null marks a deletion.
+    /// </summary>
     private readonly Dictionary<string, byte[]?> _current = new(StringComparer.Ordinal);
 
-    /// <summary>Rows that were cached before an install, and not written since.</summary>
+    /// <summary>The stale cache entries: rows cached before a snapshot install and not written since.</summary>
     private readonly Dictionary<string, byte[]?> _outdated = new(StringComparer.Ordinal);
 
     public override NodeSeams Plant(NodeSeams seams) => BeforeInstall(seams, KeepCache) with

@@ -10,9 +10,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Defects.Unscripted;
 
 /// <summary>
-/// The rewrite reads a key's value and stores it again without excluding the entries that are applied in between. A
-/// write that is committed in that gap is undone on that replica.
-/// Modelled on https://github.com/openstack-experimental/keystone/issues/1295.
+/// Defect: re-encryption reads a value and writes it back while log entries are still being applied. A write applied in
+/// between is undone on that replica. Modelled on https://github.com/openstack-experimental/keystone/issues/1295.
 /// </summary>
 internal sealed class RewriteRevertsWrite(NodeLog log) : UnscriptedDefect("rewrite-reverts-write", log)
 {

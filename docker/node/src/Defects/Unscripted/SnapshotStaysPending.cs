@@ -5,9 +5,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Unscripted;
 
 /// <summary>
-/// A snapshot that could not be written still counts as in progress. The process takes no other, so its log is never
-/// compacted again.
-/// Modelled on https://github.com/goraft/raft/pull/242.
+/// Defect: a failed snapshot stays marked as in progress. The process then never takes another snapshot or compacts its
+/// log. Modelled on https://github.com/goraft/raft/pull/242.
 /// </summary>
 internal sealed class SnapshotStaysPending(NodeLog log) : UnscriptedDefect("snapshot-stays-pending", log)
 {

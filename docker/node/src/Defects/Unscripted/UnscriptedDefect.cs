@@ -5,8 +5,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Unscripted;
 
 /// <summary>
-/// A bug from another project's public report, with no scenario written for it. It only wraps existing components, so
-/// it combines with any other defect. An instance holds one node's state.
+/// A plantable bug modelled on another project's public report. No scenario targets it. It only wraps existing
+/// components, so it combines with any other defect. An instance holds one node's state.
 /// </summary>
 internal abstract class UnscriptedDefect(string name, NodeLog log) : Plantable(name)
 {

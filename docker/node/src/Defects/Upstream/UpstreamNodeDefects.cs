@@ -44,12 +44,15 @@ internal static class UpstreamNodeDefects
     ];
 
     /// <summary>
-    /// Upstream bugs that reproduce reliably only with a kill at an instrumented point. Named by U-number.
+    /// Bugs of elastickv that reproduce reliably only with a kill at an instrumented point. Each is named by its issue
+    /// id, such as <c>U-87</c>.
     /// </summary>
     public static ImmutableArray<Plantable> AtPoints { get; } =
         [new GuardBeforeStoreRecovery(), new StoreAheadOfLog(), new TemporaryStoreKept(), new EmptyLogNotFounded()];
 
-    /// <summary>Bugs that no scenario is sure to show. Their names are their U-numbers.</summary>
+    /// <summary>
+    /// Bugs of elastickv that no scenario reproduces reliably. Each is named by its issue id, such as <c>U-67</c>.
+    /// </summary>
     public static ImmutableArray<Plantable> WithoutScenario { get; } =
     [
         new TimestampsCollide(),

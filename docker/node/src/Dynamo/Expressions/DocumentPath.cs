@@ -10,7 +10,6 @@ internal sealed record DocumentPath(ImmutableArray<object> Steps)
 {
     public string Attribute => (string)Steps[0];
 
-    /// <summary>Returns the value at this path, or null.</summary>
     public JsonObject? Find(JsonObject item) => Find(item, Steps.Length);
 
     /// <exception cref="DynamoException">The path's parent is missing or of the wrong type.</exception>

@@ -7,7 +7,6 @@ using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Dynamo.Operations;
 
-/// <summary>A write of one item: alone, or in a transaction.</summary>
 internal sealed class ItemWrite
 {
     /// <summary>The maximum item size, measured as JSON.</summary>

@@ -27,7 +27,6 @@ internal static class TableRows
 
     public static void Put(WriteView view, TableDefinition table) => view.Put(TableKey(table.Name), Json.Bytes(table.Description).Span);
 
-    /// <summary>Removes a table with its items.</summary>
     public static void Remove(WriteView view, TableDefinition table)
     {
         foreach ((byte[] row, _) in view.Read.Scan(ItemPrefix(table)).ToList())

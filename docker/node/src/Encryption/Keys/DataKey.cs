@@ -7,13 +7,10 @@ namespace Elastickv.Node.Encryption.Keys;
 /// <summary>A 256-bit data key (DEK) for AES-GCM. Safe to use from many threads.</summary>
 public sealed class DataKey
 {
-    /// <summary>Length of a key in bytes.</summary>
     public const int Size = 32;
 
-    /// <summary>Length of a nonce in bytes.</summary>
     public const int NonceSize = 12;
 
-    /// <summary>Length of an authentication tag in bytes.</summary>
     public const int TagSize = 16;
 
     private readonly byte[] _bytes;

@@ -8,7 +8,6 @@ namespace Elastickv.Node.Encryption.Keys;
 /// </summary>
 public sealed class KekWrapper
 {
-    /// <summary>Length of a wrapped key in bytes.</summary>
     public const int WrappedSize = DataKey.NonceSize + DataKey.Size + DataKey.TagSize;
 
     private const int FingerprintSize = 8;

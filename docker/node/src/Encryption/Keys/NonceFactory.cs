@@ -27,8 +27,8 @@ public class NonceFactory(ushort nodeId16, ushort localEpoch, ulong ceiling = No
     public ulong WritesUnderKey => WriteCount - Volatile.Read(ref _countAtKeyChange);
 
     /// <summary>
-    /// Whether 90 % of the ceiling are used: no new write may be admitted until the key is rotated. The rest is for entries
-    /// already committed, whose application must not fail.
+    /// Whether new writes must be refused until key rotation, because 90 % of the key's nonce budget is used. The rest
+    /// is reserved for committed entries, which must not fail.
     /// </summary>
     public bool AdmissionStopped => WritesUnderKey >= ceiling - (ceiling / 10);
 

@@ -30,8 +30,8 @@ internal static class LogRecovery
     }
 
     /// <summary>
-    /// Builds the initial state from an existing WAL. Starts at an older snapshot if its entries remain, so a slightly
-    /// lagging follower needs no snapshot from a restarted leader.
+    /// Builds the Raft core's initial state from an existing WAL. Starts from an older snapshot if the entries after it
+    /// remain. A restarted leader can then catch up a slightly lagging follower from the log.
     /// </summary>
     /// <param name="applied">Last entry in the store.</param>
     /// <param name="catchUp">Entries to keep before the newest snapshot, if they are there.</param>

@@ -24,7 +24,6 @@ internal static class MemberList
         return new Members(all, file?.Index ?? 0, given.Select(member => member.Id)) { AdoptsAddresses = adopts };
     }
 
-    /// <summary>Writes the peers file if it has changed.</summary>
     public static void Save(NodeOptions options, Members members)
     {
         var peers = members.All.Select(member => new PersistedPeer(NodeIdentity.Of(member.Id).FullId, member.Id, member.Address, member.IsLearner))

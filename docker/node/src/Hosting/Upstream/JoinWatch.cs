@@ -10,8 +10,8 @@ internal static class JoinWatch
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// Opens the client ports once the node has joined and caught up. Later logs upstream's alarm when it becomes a
-    /// voter.
+    /// Opens the client ports once the node has joined and caught up. When the node becomes a voter, logs elastickv's
+    /// "join-as-learner" alarm.
     /// </summary>
     public static async Task RunAsync(
         IConsensus consensus, Func<Task> openClientPorts, NodeLog log, TimeProvider time,

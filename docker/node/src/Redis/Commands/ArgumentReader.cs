@@ -4,7 +4,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Parses Redis command arguments.</summary>
 internal static class ArgumentReader
 {
     public static long Integer(this Arguments arguments, int index) =>

@@ -7,8 +7,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Redis.Commands;
 
 /// <summary>
-/// Executes replicated commands while their entry is applied. An error of a command is part of its reply; anything else, such as a row that fails
-/// its integrity check, is thrown, since the other replicas may not meet it. Used by one thread.
+/// Executes commands while their log entry is applied. Command errors become replies. Other failures, such as a corrupt
+/// row, throw, since they may affect only this replica. Not thread-safe.
 /// </summary>
 /// <param name="inner">Commands of other front ends, or null.</param>
 public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = null) : ICommandExecutor, IDisposable
@@ -33,8 +33,8 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
     public void Dispose() => _reply.Dispose();
 
     /// <summary>
-    /// Runs one command of a request. Returns false if its reply overflowed, without throwing, since writes must not
-    /// depend on the reply limit. For the same reason, a command must finish its writes before it replies.
+    /// Runs one command, and returns false if its reply is too large. The reply limit must not affect what is written.
+    /// An overflow therefore does not throw, and commands must write before they reply.
     /// </summary>
     private bool TryRun(WriteView view, Arguments arguments)
     {
@@ -67,7 +67,6 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
         }
     }
 
-    /// <summary>Looks up and executes a Redis command.</summary>
     /// <exception cref="CommandException">The command was rejected.</exception>
     /// <exception cref="ReplyTooLargeException">The command ran, but its reply is too large.</exception>
     internal static void Run(WriteView view, Arguments arguments, RespWriter reply)

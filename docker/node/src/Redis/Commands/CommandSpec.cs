@@ -35,8 +35,8 @@ public sealed class CommandSpec
     public bool HasManyKeys => Name is "del" or "exists";
 
     /// <summary>
-    /// Whether this is a blocking pop, which the connection polls until its timeout. In the log, a transaction or a
-    /// script, it is tried once.
+    /// Whether this is a blocking pop, which the connection retries until its timeout. The pop is tried only once when
+    /// run from the Raft log, a transaction or a script.
     /// </summary>
     public bool Waits => Name is "blpop" or "bzpopmin";
 

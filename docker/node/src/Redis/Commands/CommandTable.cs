@@ -3,7 +3,6 @@ using System.Text;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>All keyed commands by name.</summary>
 public static class CommandTable
 {
     private const int LongestName = 32;
@@ -21,7 +20,6 @@ public static class CommandTable
 
     public static IEnumerable<CommandSpec> All => Specs.Values.OrderBy(spec => spec.Name, StringComparer.Ordinal);
 
-    /// <summary>Finds a command by case-insensitive name, or returns null.</summary>
     public static CommandSpec? Find(ReadOnlySpan<byte> name)
     {
         if (name.Length > LongestName)

@@ -3,7 +3,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Finds the keys that a command may change.</summary>
 internal static class WrittenKeys
 {
     private const int FirstKeyOfScript = 3;

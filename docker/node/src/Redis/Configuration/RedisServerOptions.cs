@@ -55,13 +55,17 @@ public sealed record RedisServerOptions
     /// <summary>The value of an environment variable, or null.</summary>
     internal Func<string, string?> Environment { get; init; } = System.Environment.GetEnvironmentVariable;
 
-    /// <summary>Replaces <see cref="ForwardLimit"/> for the requests of other front ends, unless it is null.</summary>
+    /// <summary>
+    /// Overrides <see cref="ForwardLimit"/> for forwarded requests of protocols other than Redis; null for no override.
+    /// </summary>
     internal TimeSpan? InnerForwardLimit { get; init; }
 
-    /// <summary>How often a forward that had no effect is repeated before the leader is looked up again.</summary>
+    /// <summary>
+    /// The number of retries of a forwarded command that had no effect, before looking up the leader again.
+    /// </summary>
     internal int ForwardRetries { get; init; }
 
-    /// <summary>Whether a write waits for the raft cutover's barrier to open, instead of failing.</summary>
+    /// <summary>Whether writes wait, instead of failing, while Raft log encryption is being switched on.</summary>
     internal bool WaitsForCutover { get; init; } = true;
 
     /// <summary>Writes to one key that begin within this time conflict; zero if writes never conflict.</summary>

@@ -36,7 +36,6 @@ public sealed class BufferedWrites(IStoreTransaction store) : IStoreTransaction
 
     public void Delete(ReadOnlySpan<byte> userKey) => _writes[userKey.ToArray()] = (null, 0);
 
-    /// <summary>Applies the buffered writes to the underlying transaction.</summary>
     public void Flush()
     {
         foreach ((byte[] key, (byte[]? value, ulong expireAt)) in _writes)

@@ -2,7 +2,10 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>The row that counts the elements of a hash, set or sorted set (BE8), and the deltas upstream's writers leave beside it until they are compacted.</summary>
+/// <summary>
+/// Reads and writes the element count of a hash, set or sorted set. The count is a big-endian 64-bit row, plus any
+/// delta rows that the real elastickv has not yet compacted.
+/// </summary>
 internal static class CollectionLength
 {
     private const int DeltaSuffixBytes = 12;

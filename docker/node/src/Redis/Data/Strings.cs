@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Reads and writes the rows of Redis strings.</summary>
 public static class Strings
 {
     /// <summary>Reads a string, even if it has expired.</summary>

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Copies a value of any type, with its expiry, to a key that has none.</summary>
+/// <summary>Copies a Redis value of any type, with its expiry, to an unused key.</summary>
 internal static class ValueCopy
 {
     public static void Copy(WriteView view, RedisType type, ReadOnlySpan<byte> from, ReadOnlySpan<byte> to)

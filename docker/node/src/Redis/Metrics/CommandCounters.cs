@@ -9,7 +9,6 @@ public sealed class CommandCounters
 
     public long Requests => Interlocked.Read(ref _requests);
 
-    /// <summary>Requests that got an error reply.</summary>
     public long Errors => Interlocked.Read(ref _errors);
 
     /// <summary>Total request duration, in <c>TimeProvider</c> timestamp units.</summary>

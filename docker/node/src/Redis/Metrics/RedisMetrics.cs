@@ -17,7 +17,6 @@ public sealed class RedisMetrics(TimeProvider time)
     /// <summary>Error replies to transactions, connection commands and unknown commands.</summary>
     public long OtherErrors => Interlocked.Read(ref _otherErrors);
 
-    /// <summary>The number of requests for unknown commands.</summary>
     public long Unsupported => Interlocked.Read(ref _unsupported);
 
     /// <summary>Reads that needed no fence because this node held a lease; pipelined ones that arrived together count once.</summary>

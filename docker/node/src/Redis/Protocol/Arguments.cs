@@ -15,7 +15,6 @@ public readonly struct Arguments(ReadOnlyMemory<byte>[] items, int count)
         return items[index];
     }
 
-    /// <summary>The total length of the command name and arguments.</summary>
     public long TotalBytes
     {
         get

@@ -10,7 +10,6 @@ public sealed record RespLimits
     /// <summary>The maximum arguments per command, including its name.</summary>
     public int MaxArguments { get; init; } = 16 * 1024;
 
-    /// <summary>The maximum wire size of one request.</summary>
     public int MaxRequestBytes { get; init; } = 16 * 1024 * 1024;
 
     /// <summary>The maximum length of an inline command, array header or bulk header.</summary>

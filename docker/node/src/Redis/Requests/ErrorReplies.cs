@@ -24,7 +24,6 @@ internal static class ErrorReplies
     /// <summary>Whether an error reply says that the command had no effect.</summary>
     public static bool IsDefinite(string error) => !error.StartsWith("NOTLEADER", StringComparison.Ordinal) && !error.Contains("context deadline exceeded", StringComparison.Ordinal);
 
-    /// <summary>Strips the leading error code.</summary>
     public static string WithoutCode(string error) => error[(error.IndexOf(' ', StringComparison.Ordinal) + 1)..];
 
     /// <summary>Translates a forwarding connection error to Go's network error text; null for other errors.</summary>

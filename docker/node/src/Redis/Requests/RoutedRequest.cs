@@ -12,7 +12,7 @@ internal sealed record RoutedRequest(IReadOnlyList<Arguments> Commands, bool IsM
 {
     public bool IsRead => Read is not null;
 
-    /// <summary>Whether this is an internal command for a non-Redis protocol.</summary>
+    /// <summary>Whether this command is the node's internal wrapper for a non-Redis request.</summary>
     public bool IsInner { get; private init; }
 
     /// <summary>The originating connection, or null. A connection's writes never conflict with each other.</summary>

@@ -23,7 +23,7 @@ internal sealed class CommandRouter(
 {
     private const int FirstBackoffMs = 8;
 
-    /// <summary>The slots that heavy commands share, whether they are routed or read locally.</summary>
+    /// <summary>The concurrency limit for expensive commands, whether routed or read locally.</summary>
     public HeavySlots Slots { get; } = new(options.HeavyCommandSlots);
 
     public GroupStatus Status => consensus.Status;
@@ -32,7 +32,6 @@ internal sealed class CommandRouter(
     public bool IsLeaderMissingFrom(IReadOnlyDictionary<string, string>? leaderMap) =>
         Status is { IsLeader: false, LeaderAddress: { Length: > 0 } leader } && leaderMap?.ContainsKey(leader) != true;
 
-    /// <summary>Carries out a request of a Redis client.</summary>
     public async Task<RouteOutcome> RouteAsync(RoutedRequest request)
     {
         // A transaction takes its slot at the leader only.

@@ -32,7 +32,9 @@ internal sealed class LocalLeader(
     /// <inheritdoc cref="ReadFence.WaitAsync"/>
     public ValueTask FenceAsync(FenceWaiter waiter) => fence.WaitAsync(waiter);
 
-    /// <summary>Answers a read from the local store; the caller has passed a fence.</summary>
+    /// <summary>
+    /// Answers a read from the local store. The caller must first wait until local reads are linearizable.
+    /// </summary>
     public void Read(CommandSpec spec, Arguments arguments, RespWriter reply)
     {
         int start = reply.Length;

@@ -8,9 +8,6 @@ using Elastickv.Node.S3.Values;
 
 namespace Elastickv.Node.S3.Operations;
 
-/// <summary>
-/// CreateMultipartUpload, UploadPart, CompleteMultipartUpload and AbortMultipartUpload.
-/// </summary>
 internal static class UploadOperations
 {
     private const int MostParts = 10_000;

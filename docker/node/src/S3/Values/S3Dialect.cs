@@ -28,11 +28,11 @@ internal class S3Dialect
     public virtual string DefaultContentType => "binary/octet-stream";
 
     /// <summary>
-    /// The response of a follower that has no address configured for the leader; null if this dialect needs none.
+    /// A follower's response when it has no address configured for the leader; null if this dialect needs no such
+    /// address.
     /// </summary>
     public virtual S3Answer? LeaderUnmapped => null;
 
-    /// <summary>Adapts a successful response to the dialect.</summary>
     public virtual S3Answer Done(S3Answer answer) => answer;
 
     /// <summary>Builds the response to a rejected request, which changed nothing.</summary>

@@ -5,7 +5,6 @@ using System.Xml.Linq;
 
 namespace Elastickv.Node.S3.Values;
 
-/// <summary>Builds and parses the XML bodies of S3.</summary>
 internal static class S3Xml
 {
     private static readonly XNamespace Namespace = "http://s3.amazonaws.com/doc/2006-03-01/";

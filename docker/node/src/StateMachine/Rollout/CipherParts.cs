@@ -22,7 +22,6 @@ public sealed record CipherParts
     /// <summary>Row of the writer registry as applied here, by key id and 16-bit node id.</summary>
     public required Func<uint, ushort, WriterRow?> FindWriter { get; init; }
 
-    /// <summary>The clock for key creation times.</summary>
     public required TimeProvider Time { get; init; }
 
     /// <summary>Compress values before they are sealed.</summary>

@@ -1,6 +1,8 @@
 namespace Elastickv.Node.StateMachine.Rollout;
 
-/// <summary>Upstream's error for a proposal of a leader that has not registered under the raft key.</summary>
+/// <summary>
+/// The real elastickv's error when a leader proposes before registering as a writer under the Raft encryption key.
+/// </summary>
 internal static class UnregisteredWriter
 {
     /// <summary>

@@ -3,18 +3,18 @@ namespace Elastickv.Node.StateMachine.Writers;
 /// <summary>The outcomes of comparing a registration with the writer registry (spec §5.3).</summary>
 public enum RegistrationCase
 {
-    /// <summary>Case 1: no row yet; a new one is written.</summary>
+    /// <summary>The writer registry has no row for the node yet, so one is added (case 1).</summary>
     Insert,
 
-    /// <summary>Case 2: the same node with a higher epoch; the row is updated.</summary>
+    /// <summary>A registered node has a higher epoch, so its row is updated (case 2).</summary>
     Advance,
 
-    /// <summary>Case 2, repeated: same node, same epoch; nothing changes.</summary>
+    /// <summary>A registered node repeats its epoch, so nothing changes (case 2).</summary>
     Unchanged,
 
-    /// <summary>Case 3: same node, lower epoch: a rollback that would repeat nonces.</summary>
+    /// <summary>A registered node has a lower epoch, which would repeat nonces (case 3).</summary>
     Rollback,
 
-    /// <summary>Case 4: another node with the same 16 bits.</summary>
+    /// <summary>Another node is registered under the same 16-bit id (case 4).</summary>
     Collision,
 }

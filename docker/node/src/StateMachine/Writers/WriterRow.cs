@@ -12,7 +12,6 @@ public sealed record WriterRow(uint DekId, ulong FullNodeId, ushort FirstSeenEpo
     public const int KeySize = 20 + sizeof(uint) + 1 + sizeof(ushort);
     public const int ValueSize = sizeof(ulong) + (2 * sizeof(ushort));
 
-    /// <summary>The key prefix of all writer registry rows.</summary>
     public static ReadOnlySpan<byte> Prefix => "!encryption|writers|"u8;
 
     public static byte[] Key(uint dekId, ushort nodeId16)

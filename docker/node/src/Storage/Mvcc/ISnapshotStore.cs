@@ -3,6 +3,5 @@ namespace Elastickv.Node.Storage.Mvcc;
 /// <summary>A thread-safe store that supports both latest-value reads and consistent snapshots.</summary>
 public interface ISnapshotStore : IStoreReader
 {
-    /// <summary>Opens a consistent point-in-time view.</summary>
     IStoreSnapshot OpenSnapshot();
 }

@@ -6,7 +6,6 @@ public interface IRowReader
     /// <summary>An upper bound on the commit timestamps of all rows.</summary>
     ulong GreatestTimestamp { get; }
 
-    /// <summary>The value of a row, or null if there is none.</summary>
     byte[]? Get(ReadOnlySpan<byte> key);
 
     /// <summary>Visits the rows with <paramref name="from"/> ≤ key &lt; <paramref name="to"/> in key order; an empty <paramref name="to"/> is no bound.</summary>

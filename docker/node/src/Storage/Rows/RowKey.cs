@@ -21,7 +21,10 @@ public static class RowKey
         BinaryPrimitives.WriteUInt64BigEndian(destination[userKey.Length..], ~commitTimestamp);
     }
 
-    /// <summary>Whether a row can be a version: long enough, and neither meta nor registry row.</summary>
+    /// <summary>
+    /// Checks whether a key can belong to an MVCC version. It must have room for a timestamp and lack the <c>_meta_</c>
+    /// and <c>!encryption|</c> prefixes.
+    /// </summary>
     public static bool IsVersion(ReadOnlySpan<byte> rowKey) =>
         rowKey.Length >= SuffixSize && !rowKey.StartsWith("_meta_"u8) && !rowKey.StartsWith("!encryption|"u8);
 

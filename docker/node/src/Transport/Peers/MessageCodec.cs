@@ -27,7 +27,6 @@ internal static class MessageCodec
         new WireWriter(buffer).Bytes(body.WrittenSpan);
     }
 
-    /// <summary>Takes one whole frame off the front, if there is one.</summary>
     /// <exception cref="InvalidDataException">The frame is longer than <see cref="MaxFrame"/>.</exception>
     public static bool TryTakeFrame(ref ReadOnlySequence<byte> input, out byte[] body)
     {

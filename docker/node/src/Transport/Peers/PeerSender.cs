@@ -34,7 +34,6 @@ internal sealed class PeerSender : IAsyncDisposable
     private readonly RaftCounters _counters;
     private readonly Task _run;
 
-    /// <summary>The number of messages in the write in progress.</summary>
     private int _inWrite;
 
     /// <param name="unreachable">Called when messages were lost; must not block.</param>

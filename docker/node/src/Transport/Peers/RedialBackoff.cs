@@ -8,7 +8,8 @@ internal sealed class RedialBackoff(Func<bool> isMember, Random random)
     private const double Multiplier = 1.6, Jitter = 0.2, MaxSeconds = 120;
 
     /// <summary>
-    /// The lifetime below which a connection counts as refused, since a proxy accepts before finding the port closed.
+    /// A connection that closes sooner than this counts as refused. A proxy accepts connections even if the peer's port
+    /// is closed.
     /// </summary>
     private static readonly TimeSpan RefusalTime = TimeSpan.FromMilliseconds(200);
 

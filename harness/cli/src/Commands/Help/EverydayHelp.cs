@@ -5,7 +5,7 @@ internal static class EverydayHelp
 {
     public const string AllOption = "--help-all";
 
-    /// <summary>The everyday commands, each with its everyday options.</summary>
+    /// <summary>The commonly used commands and options that <c>--help</c> lists.</summary>
     public static IReadOnlyDictionary<string, string[]> Options { get; } =
         new Dictionary<string, string[]>(StringComparer.Ordinal)
         {

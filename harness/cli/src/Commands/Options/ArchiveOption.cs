@@ -16,7 +16,6 @@ internal sealed class ArchiveOption : Option<string?>
     public ArchiveOption(string name, string description)
         : base(name) => Description = description;
 
-    /// <summary>Returns the specified archive, or null if the option is absent.</summary>
     /// <exception cref="BadInputException">The address is invalid.</exception>
     public IArchive? Read(ParseResult parsed)
     {

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>Defines the options of <c>audit</c> and parses them into an <see cref="AuditRequest"/>.</summary>
+/// <summary>Parses the options of <c>audit</c> into an <see cref="AuditRequest"/>.</summary>
 internal sealed class AuditOptions
 {
     private readonly Option<string[]> _disks = new("--disk")

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>Reads a small text file that an option names.</summary>
 internal static class OptionFile
 {
     private const int MaxLength = 1 << 20;

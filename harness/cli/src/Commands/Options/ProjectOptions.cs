@@ -123,8 +123,8 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     }
 
     /// <summary>
-    /// Returns arguments that select the project's store or its latest run, so that all folders of a checkout share
-    /// them.
+    /// Returns arguments that select the project's run store or latest run, whichever folder of the checkout the
+    /// command runs in.
     /// </summary>
     private static string[] NameStore(ProjectFile project, ParseResult parsed)
     {

@@ -14,8 +14,8 @@ internal static class ReferenceDefault
     private static readonly string[] Commands = ["rollout", "scenario", "campaign", "repro", "twins", "node"];
 
     /// <summary>
-    /// Options that let a command run inside a Go module, because they name a build, start no node, or apply only to
-    /// the reference node.
+    /// Options that waive the rule that a command run inside a Go module must name a build. Each names a build, starts
+    /// no node, or applies only to the reference node.
     /// </summary>
     private static readonly string[] Exempting = ["--node-binary", "--image", "--dry-run", "--list", "--defect"];
 

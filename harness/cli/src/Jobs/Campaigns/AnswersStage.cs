@@ -23,7 +23,10 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 
     public TimeSpan Duration => request.LivesDuration + (request.IsLivesOnly ? TimeSpan.Zero : request.Duration);
 
-    /// <summary>Returns the campaign's response comparison, regardless of shard; null for none.</summary>
+    /// <summary>
+    /// Returns the settings with which the campaign compares two clusters' responses, whichever shard runs the
+    /// comparison; null for none.
+    /// </summary>
     /// <param name="asked">The comparison that the options specify.</param>
     public static TwinRequest? Choose(CampaignOrder order, TwinRequest asked) =>
         asked is { Base: null, Settings.Unencrypted: true } ? null : Adjust(order, asked with

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>
-/// Computes the cache key for a base build's results from its image label, user-supplied commit or digest. Go's
-/// embedded commit is unreliable: a worktree gets the enclosing checkout's.
+/// Computes the cache key for a base build's results from its image label, user-supplied commit or digest. Ignores the
+/// commit that Go embeds, which in a worktree is that of the enclosing checkout.
 /// </summary>
 internal static class BuildKey
 {

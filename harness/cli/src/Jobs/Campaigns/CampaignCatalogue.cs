@@ -79,8 +79,8 @@ internal static class CampaignCatalogue
     ];
 
     /// <summary>
-    /// Scenarios that a pull request runs unless they reproduce a known issue, which would keep a node down for the
-    /// rest of the run.
+    /// Recovery scenarios for pull requests. One that reproduces a known issue is skipped, since the bug would keep a
+    /// node down.
     /// </summary>
     private static readonly string[] RecoveryScenarios = ["compaction-then-restart", "follower-misses-rotation"];
 

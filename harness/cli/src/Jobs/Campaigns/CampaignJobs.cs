@@ -18,8 +18,8 @@ internal static class CampaignJobs
         : throw new BadInputException($"--jobs {jobs} is out of range: use a number from 1 to {Max}.");
 
     /// <summary>
-    /// Returns the job count recorded at the campaign's first start, recording it if absent. A nightly thus keeps its
-    /// runs when resumed with another <c>--jobs</c>.
+    /// Returns the <c>--jobs</c> value saved at the campaign's first start, saving it if absent. A resumed nightly
+    /// campaign thus plans the same runs.
     /// </summary>
     public static int Planned(CampaignFolder folder, int jobs)
     {

@@ -21,7 +21,6 @@ internal sealed record CampaignOrder
     /// <summary>The scenarios added automatically for known and fixed bugs.</summary>
     public ImmutableArray<string> Added { get; init; } = [];
 
-    /// <summary>The runs of all shards together.</summary>
     public required ImmutableArray<CampaignRun> AllRuns { get; init; }
 
     /// <summary>The time limit; <see cref="Timeout.InfiniteTimeSpan"/> for none.</summary>
@@ -39,7 +38,6 @@ internal sealed record CampaignOrder
 
     public bool ComparesAnswers => Shard.Number == Shard.Count - (IsSeparate ? 1 : 0);
 
-    /// <summary>How many clusters run at the same time.</summary>
     public int Jobs { get; init; } = 1;
 
     /// <summary>Replans the campaign for a given job count; null if the runs are fixed.</summary>

@@ -49,8 +49,8 @@ internal sealed record CampaignPart
     internal bool Upgrades { get; init; }
 
     /// <summary>
-    /// Whether this part's faults count as tested if any run of the campaign tests them. True if the suite chose the
-    /// faults.
+    /// Whether a fault counts as tested once any run of the campaign tests it. Set if the suite, not the user, chose
+    /// the faults.
     /// </summary>
     internal bool SharesFaults { get; init; }
 }

@@ -83,8 +83,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         : null;
 
     /// <summary>
-    /// Plans one reproduction run for each known issue with a workaround, to detect a fix. This run replaces all other
-    /// runs of the same scenario, since a scenario never works around its own issue.
+    /// Plans one reproduction run for each known issue with a workaround, to detect a fix. Other runs of that scenario
+    /// are replaced: they would also run without the workaround.
     /// </summary>
     /// <param name="runs">The runs that are planned anyway; the first of a scenario gives the seed.</param>
     public ImmutableArray<CampaignRun> Reproductions(ImmutableArray<CampaignRun> runs) =>

@@ -23,7 +23,6 @@ internal sealed class CampaignProgress(
     /// <summary>Whether to omit the start line of first attempts.</summary>
     public bool IsBrief { get; init; }
 
-    /// <summary>The callback for each invalid run.</summary>
     public required Action<CampaignOutcome> Failed { get; init; }
 
     public void Begins(CampaignRun run, int done, TimeSpan expected)

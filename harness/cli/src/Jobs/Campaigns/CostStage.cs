@@ -36,8 +36,8 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
     }
 
     /// <summary>
-    /// Runs the benchmark. If required runs remain, it is deferred until a resumed campaign finishes them. A comparison
-    /// with a base build is not deferred, since a slowdown may be why runs remain.
+    /// Runs the benchmark, or defers it while the campaign's required runs are unfinished. A comparison with a base
+    /// build is not deferred, since a slowdown may have delayed those runs.
     /// </summary>
     public async Task RunAsync(StageContext context)
     {

@@ -23,7 +23,10 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
 {
     private const string ProfileName = "points.cover";
 
-    /// <summary>The fraction of a nightly's budget for directed runs, which go first.</summary>
+    /// <summary>
+    /// The fraction of a nightly campaign's time for runs that delay or kill nodes at instrumentation points. These
+    /// runs go first.
+    /// </summary>
     private const double NightlyShare = 0.25;
 
     private readonly CampaignSubject _subject = order.Subjects[0];

@@ -33,7 +33,8 @@ internal sealed record PointTargets(PointTable Table)
     public ImmutableDictionary<string, DateTimeOffset> Swept { get; private init; } = [];
 
     /// <summary>
-    /// Selects this shard's target points. Returns null if the node is uninstrumented or the shard has no runs.
+    /// Selects the instrumentation points at which this shard kills or delays nodes. Returns null if the node is
+    /// uninstrumented or the shard has no runs.
     /// </summary>
     /// <exception cref="BadInputException">The campaign needs points, and the node has none, or stale ones.</exception>
     public static async Task<PointTargets?> ChooseAsync(

@@ -13,7 +13,10 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Bug reports in Markdown for the failures of a stored campaign that belong to no run.</summary>
+/// <summary>
+/// Formats Markdown bug reports for a campaign's failures outside its runs: regressed bugs, and replies that differ
+/// between builds.
+/// </summary>
 internal static class StageExplanations
 {
     /// <param name="folder">A campaign or merge folder.</param>

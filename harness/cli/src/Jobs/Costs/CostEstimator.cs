@@ -13,8 +13,8 @@ internal static class CostEstimator
     private const double Tail = 0.025;
 
     /// <summary>
-    /// Estimates a metric's ratio, or returns null if it is unreadable. The interval spans those of all cluster pairs,
-    /// because identical clusters can differ persistently.
+    /// Estimates a metric's candidate-to-baseline ratio; null if the data give no finite estimate. Its confidence
+    /// interval covers every cluster pair's interval, because identical clusters can differ persistently.
     /// </summary>
     /// <param name="series">The rounds of each pair of clusters.</param>
     /// <param name="duration">How long one series took.</param>
@@ -37,8 +37,8 @@ internal static class CostEstimator
     }
 
     /// <summary>
-    /// Checks whether every point estimate is within budget. If so at half time, further rounds are unlikely to show a
-    /// violation.
+    /// Checks whether every metric's candidate-to-baseline ratio is within its limit, ignoring uncertainty. If true
+    /// halfway through a benchmark, further rounds are unlikely to show a regression.
     /// </summary>
     public static bool IsWithinBudgets(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) => measures.All(measure =>
     {

@@ -30,7 +30,7 @@ internal sealed class LoadConnection : IDisposable
     /// <summary>How long each acknowledged command took, in ticks of the <see cref="Stopwatch"/>.</summary>
     public List<long> Times { get; } = new(1 << 16);
 
-    /// <summary>Commands that were answered with an error.</summary>
+    /// <summary>The number of error replies.</summary>
     public int Refused { get; private set; }
 
     public void Send()

@@ -34,7 +34,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// <summary>The reason that power loss cannot be simulated here; null if it can.</summary>
     public string? PowerLossUnsupportedReason { get; init; }
 
-    /// <summary>The maximum number of disk calls in progress, so that a short budget completes some.</summary>
+    /// <summary>
+    /// The maximum number of disk call sites under test at once, so that some are fully tested even if time is short.
+    /// </summary>
     public int MaxOpen { get; init; } = int.MaxValue;
 
     /// <summary>
@@ -43,7 +45,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     public bool TriesSstSnapshots { get; init; }
 
     /// <summary>
-    /// Whether a kill that caused no failure is also repeated during expensive activities, which need one run per kill.
+    /// Whether a kill that caused no failure is repeated even during node activities that need a whole run per kill.
     /// </summary>
     public bool TriesEveryTrigger { get; init; }
 
@@ -115,8 +117,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     }
 
     /// <summary>
-    /// Checks whether a kill at a disk call is worth repeating during another activity. If every write makes that call,
-    /// the node would die before the activity starts.
+    /// Checks whether to repeat a kill at a disk call during the activity <c>other</c>. Calls that every write makes
+    /// are usually skipped, since the node would die too early.
     /// </summary>
     private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
         other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)
@@ -173,7 +175,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         cause.Known is { } known ? $"known issue {IssueReference.Parse(known, []).Id}" : cause.What;
 
     /// <summary>
-    /// Returns a run's failure causes, except known issues that also occurred in the survey without targeted kills.
+    /// Returns a run's failure causes, except known issues that also occurred in the discovery run, which has no
+    /// targeted kills.
     /// </summary>
     private List<Cause> ListCauses(SweepRun run) =>
         [.. run.Causes.Where(cause => cause.Known is null || !_survey!.Causes.Any(other => other.Known == cause.Known))];

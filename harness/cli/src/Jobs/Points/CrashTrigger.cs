@@ -62,7 +62,9 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     /// <summary>How many kills share a run.</summary>
     public int PerRun { get; init; } = 8;
 
-    /// <summary>The number of further log entries during which the survey run records the node's disk calls.</summary>
+    /// <summary>
+    /// How many more log entries to wait for while discovering which disk calls this activity causes.
+    /// </summary>
     public int SurveyEntries { get; init; } = 10;
 
     /// <summary>Whether the nodes must write their snapshots as Pebble tables, which is off by default.</summary>

@@ -5,7 +5,7 @@ internal sealed class FileChange(string path)
 {
     public string Path => path;
 
-    /// <summary>The text of the added lines and of their context.</summary>
+    /// <summary>The diff's added and context lines, by line number.</summary>
     public Dictionary<int, string> Shown { get; } = [];
 
     public List<int> Added { get; } = [];

@@ -31,7 +31,10 @@ internal sealed class FileSyntax
         .Where(one => one.Points.Count > 0 || FileChange.IsCode(change.Shown[one.Line]))
         .Concat(change.Removed.Select(gap => (gap.Key, PlaceRemoved(gap.Key, gap.Value))));
 
-    /// <summary>The last statement above a line that is not nested deeper than the line's text.</summary>
+    /// <summary>
+    /// Returns the nearest statement above a line that is indented no deeper than that line, or else the function's
+    /// first statement.
+    /// </summary>
     private static List<Point> FindAbove(List<Point> function, int line, string text)
     {
         var column = text.Length - text.TrimStart().Length + 1;

@@ -52,7 +52,6 @@ internal sealed class SourceChange(IReadOnlyList<string> diff)
         }
     }
 
-    /// <summary>The changed statements.</summary>
     /// <exception cref="BadInputException">The node's source does not match the diff.</exception>
     public ImmutableArray<Point> FindPoints(PointTable table)
     {

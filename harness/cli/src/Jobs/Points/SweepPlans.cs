@@ -10,7 +10,8 @@ using Elastickv.Jepsen.Nemesis.Scenarios;
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
 /// <summary>
-/// Writes the plans of the crash sweep. Each has the whole rollout, so that every disk check applies.
+/// Builds the plans that crash a node at its disk calls. Each plan includes the whole encryption rollout, so that every
+/// disk check applies.
 /// </summary>
 internal sealed class SweepPlans(PlanSettings usual)
 {
@@ -30,7 +31,8 @@ internal sealed class SweepPlans(PlanSettings usual)
         !trigger.Fits(usual) || (trigger.NeedsSstSnapshots && usual.NodeEnv.ContainsKey(ClusterShape.SstSnapshots)));
 
     /// <summary>
-    /// Creates the plan that records each trigger's disk calls. First-start calls are recorded in every run.
+    /// Creates a plan that records which disk calls each activity, such as the rollout, makes. It omits a node's first
+    /// start, which every run records.
     /// </summary>
     public Plan CreateSurvey(ulong seed) => Create(seed, hasSstSnapshots: false, script =>
     {
@@ -79,8 +81,8 @@ internal sealed class SweepPlans(PlanSettings usual)
     }
 
     /// <summary>
-    /// Builds a crash-sweep plan. The plan is not marked as a scenario, where a missed kill would make the verdict
-    /// unknown; the sweep reports missed kills itself.
+    /// Builds a crash-sweep plan that is not marked as a scenario. In a scenario, a kill that never fired would make
+    /// the verdict unknown. The sweep reports such kills itself.
     /// </summary>
     private Plan Create(ulong seed, bool hasSstSnapshots, Action<Script> write)
     {

@@ -48,8 +48,8 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
     };
 
     /// <summary>
-    /// Returns the kill points responsible for a cause: those after which the node stopped or left a temporary copy.
-    /// Other findings cannot be attributed to one kill.
+    /// Returns the crash points that led to a failure. Only stopped nodes and leftover temporary files can be traced to
+    /// one crash.
     /// </summary>
     public IEnumerable<string> Blame(Cause cause) =>
         from finding in outcome.Judgement!.Results.SelectMany(result => result.Violations)

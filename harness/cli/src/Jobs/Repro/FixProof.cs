@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Proves that a new build lacks a bug of the old one, and that nothing else has changed.</summary>
+/// <summary>Verifies that a new build fixes a bug of the old one, and tests for other changes in behavior.</summary>
 internal sealed class FixProof(ReproSession session, IReproducer build, IReproducer old, CancellationToken stop)
 {
     /// <summary>
@@ -18,7 +18,10 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     /// </summary>
     public required Func<List<string>, List<KnownIssue>, CancellationToken, Task<TwinReport>> Compare { get; init; }
 
-    /// <summary>The options that name the project file, if it was typed; null without a project.</summary>
+    /// <summary>
+    /// The command-line arguments that select the project file. Empty if the user did not name the file; null without a
+    /// project.
+    /// </summary>
     public string[]? Project { get; init; }
 
     private KnownIssueChoice Known => session.Known;

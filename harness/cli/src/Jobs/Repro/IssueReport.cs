@@ -9,7 +9,6 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Formats a known issue as a Markdown bug report.</summary>
 internal static class IssueReport
 {
     public static string Format(KnownIssue issue, ReproFiles files)

@@ -22,8 +22,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios, int LeftOut)
 {
     /// <summary>
-    /// The maximum number of scenarios to rerun because a fixed bug's workaround used to alter them. Some workarounds
-    /// alter every scenario with a restart; the <c>gate</c> campaign runs them all.
+    /// The maximum number of scenarios to rerun without a fixed bug's workaround. Some workarounds affect every
+    /// scenario with a restart; the <c>gate</c> campaign runs them all.
     /// </summary>
     private const int MaxAltered = 6;
 
@@ -51,7 +51,10 @@ internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios,
         .Where(name => name == issue.Scenario && name != issue.ReproducedBy)
         .Concat(issue.Reproduction?.MustPass ?? []);
 
-    /// <summary>Returns the protocols of a bug's requests or source files. Consistency bugs default to Redis.</summary>
+    /// <summary>
+    /// Returns the client protocols that a bug involves, judging by its reproduction or source files. Consistency bugs
+    /// default to Redis.
+    /// </summary>
     private static IEnumerable<string> ListProtocols(KnownIssue issue, ReproFiles files)
     {
         if (files.FindRequests(issue) is { } file)
@@ -74,8 +77,8 @@ internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios,
         (files.FindRequests(issue)?.Groups ?? files.FindUsualPlan(issue)?.Settings.GroupCount) > 1;
 
     /// <summary>
-    /// Lists the scenarios that the fixed bugs' workarounds altered, most affected first. Skips reproductions, which
-    /// may hit an open bug.
+    /// Lists the scenarios that had to avoid the now fixed bugs, most affected first. Skips bug reproduction scenarios,
+    /// which may hit an open bug.
     /// </summary>
     private static IEnumerable<string> ListAltered(IReadOnlyList<KnownIssue> gone, KnownIssueChoice known)
     {

@@ -36,7 +36,6 @@ internal sealed class ReproFiles(KnownIssueChoice known)
         ? ScenarioFile.Parse(Read(issue, name), name)
         : null;
 
-    /// <summary>Returns the name of the scenario that reproduces the issue, or null if there is none.</summary>
     public string? FindScenarioName(KnownIssue issue) =>
         issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
 

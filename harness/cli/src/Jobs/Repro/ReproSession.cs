@@ -64,8 +64,8 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     public static IEnumerable<string> Indent(ReproResult result) => result.Details.Select(line => $"  {line}");
 
     /// <summary>
-    /// Tries one bug of several. Cancellation or a planning error gives an unknown result, preserving the other
-    /// results.
+    /// Tries to reproduce one bug of a batch. Cancellation or a planning error gives an unknown result, so the other
+    /// bugs' results are kept.
     /// </summary>
     public async Task<ReproResult> TryAmongOthersAsync(KnownIssue issue, string label, IReproducer? old = null)
     {

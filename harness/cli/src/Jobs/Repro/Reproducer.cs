@@ -78,7 +78,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     }
 
     /// <summary>
-    /// Decides a run's outcome, accepting known issues and waiving avoided, unsupported or unavailable faults.
+    /// Decides a run's outcome. Known issues do not fail the run, nor do faults that were avoided, unsupported or
+    /// unavailable.
     /// </summary>
     private static RunOutcome Decide(RunVerdict verdict) => new OutcomePolicy
     {
@@ -170,8 +171,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     }
 
     /// <summary>
-    /// Returns the known issues with this entry active even if fixed. It keeps its position, which sets its matching
-    /// priority.
+    /// Returns the known issues with <c>issue</c> active, even if marked as fixed. The list keeps its order, which sets
+    /// matching priority.
     /// </summary>
     private KnownIssueChoice WithIssueActive(KnownIssue issue) =>
         (Known with { Listed = [.. Known.Listed.Select(one => one.Id == issue.Id ? issue : one)] })

@@ -28,7 +28,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     public TimeSpan TimeLimit { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>
-    /// The signatures of other bugs, which the model check tolerates; null to check only the file's expected replies.
+    /// The signatures of unrelated bugs to ignore when checking replies against the protocol's model. If null, only the
+    /// file's expected replies are checked.
     /// </summary>
     public IReadOnlySet<string>? OtherBugs { get; init; }
 
@@ -63,8 +64,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     }
 
     /// <summary>
-    /// Throws if a round may have failed on earlier rounds' data, because the file reuses key names. Files with
-    /// concurrent requests are exempt once two rounds have passed.
+    /// Throws if a failure may stem from earlier repetitions of the request file, because it reuses key names. With
+    /// concurrent requests, only the second repetition is suspect.
     /// </summary>
     private void ThrowIfRoundsInterfere(int round)
     {

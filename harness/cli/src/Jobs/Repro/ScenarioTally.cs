@@ -56,15 +56,15 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         entry.Try is not null || entry.Explanations.Any(explanation => explanation.Triggers.Any());
 
     /// <summary>
-    /// Checks whether a fault was actually skipped. A conditionally avoided fault is listed as untested even if no
-    /// injection was affected.
+    /// Checks whether a fault listed as untested was really skipped. A fault excluded for part of a run is listed even
+    /// if no injection was affected.
     /// </summary>
     private static bool WasLeftOut(RunVerdict verdict, Untested fault) => fault.Reason != UntestedReason.Avoided
         || verdict.Results.Any(result => result.Looked.ContainsKey(CoverageChecker.AvoidedCount(fault.Name)));
 
     /// <summary>
-    /// Explains why a run does not count as passing, or returns null. An unexplained cause disqualifies it, as it may
-    /// be this bug in another form.
+    /// Explains why a run does not count as passing, or returns null. A run with an unexplained failure does not count,
+    /// since that may be the known bug in another form.
     /// </summary>
     private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped) =>
         new OutcomePolicy { AcceptsKnown = true }.Decide(verdict) switch

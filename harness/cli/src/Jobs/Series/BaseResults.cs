@@ -38,7 +38,9 @@ internal sealed class BaseResults(string key)
             .SelectMany(Read),
     ];
 
-    /// <summary>Caches a result unless it is a duplicate or unknown, which machine load may have caused.</summary>
+    /// <summary>
+    /// Caches a run's result. Skips duplicates, and unknown verdicts, since machine load can cause those.
+    /// </summary>
     public void Keep(RolloutRequest request, RunSample result)
     {
         var path = PathOf(request);

@@ -72,8 +72,9 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
     }
 
     /// <summary>
-    /// The attempts to compare, with the ids under which <see cref="CampaignResult.WithComparisons"/> finds them.
-    /// A first attempt is among them if it showed a cause that its repeat did not.
+    /// Selects the invalid runs to compare with the base build, with their ids for
+    /// <see cref="CampaignResult.WithComparisons"/>. Includes a first attempt if it showed a failure that its retry did
+    /// not.
     /// </summary>
     public static ImmutableArray<(string Id, CampaignOutcome Attempt)> SelectAttempts(CampaignResult result) =>
     [
@@ -85,7 +86,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
            select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),
     ];
 
-    /// <summary>Checks whether an attempt blocks the campaign unless the base build behaves the same.</summary>
+    /// <summary>Checks whether a run must be compared with the base build before the campaign can pass.</summary>
     public static bool NeedsBase(CampaignOutcome attempt, CampaignResult result) => attempt.Verdict == Verdict.Invalid
         || (attempt.Outcome.LastingDoubt is null && result.Undecided.Any(run => run.Entry == attempt.Entry));
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>One step of <c>git bisect run</c>, for which every exit code from 1 to 127 but 125 means "bad".</summary>
+/// <summary>Tests one build for <c>git bisect run</c>. Git treats exit codes 1 to 127, except 125, as "bad".</summary>
 internal static class Bisection
 {
     public const int Skip = 125;
@@ -13,11 +13,14 @@ internal static class Bisection
     public const int Interrupted = 130;
 
     /// <summary>
-    /// A build is skipped once runs that miss the bug's trigger outnumber those that reach it by this many.
+    /// Bisection skips a build once this many more runs have missed the bug's trigger than reached it.
     /// </summary>
     private const int MaxExcessMisses = 3;
 
-    /// <summary>The number of reproductions, or of runs, after which measuring a reproduction rate stops.</summary>
+    /// <summary>
+    /// Measuring a bug's reproduction rate stops after <c>TargetReproductions</c> reproductions or
+    /// <c>MaxMeasuredRuns</c> runs.
+    /// </summary>
     private const int TargetReproductions = 3, MaxMeasuredRuns = 30;
 
     public static async Task<int> RunAsync(

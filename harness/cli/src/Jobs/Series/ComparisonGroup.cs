@@ -11,10 +11,10 @@ internal sealed class ComparisonGroup(int shares)
     /// <summary>The seconds that all comparisons may take.</summary>
     public double Budget { get; set; } = double.PositiveInfinity;
 
-    /// <summary>The seconds spent on comparisons so far.</summary>
+    /// <summary>The seconds spent so far.</summary>
     public double Elapsed { get; set; }
 
-    /// <summary>Earlier runs of the base under other plans, such as those of its nightly.</summary>
+    /// <summary>The base build's earlier runs of other plans, for example from a nightly campaign.</summary>
     public IReadOnlyList<RunSample> Stored { get; set; } = [];
 
     public bool IsWorse => _plans.Exists(plan => plan.IsWorse);
@@ -22,7 +22,6 @@ internal sealed class ComparisonGroup(int shares)
     /// <summary>The false-positive rate allowed for one plan's comparison.</summary>
     public double Significance => DecisionRule.Significance / shares;
 
-    /// <summary>Begins the comparison of a plan.</summary>
     /// <param name="first">The candidate's run.</param>
     /// <param name="seconds">How long a run of the plan takes.</param>
     /// <param name="repeat">How many runs the user asked for.</param>

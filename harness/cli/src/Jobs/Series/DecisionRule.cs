@@ -27,8 +27,8 @@ internal static class DecisionRule
     private const int KnownDamageNoise = 10;
 
     /// <summary>
-    /// A known race is a suspected regression if every candidate run shows it, but at most one in this many base runs
-    /// does.
+    /// The rate ratio that makes a known race a suspected regression: every candidate run shows the race, but at most
+    /// one in three base runs does.
     /// </summary>
     private const int KnownRateFactor = 3;
 
@@ -84,7 +84,7 @@ internal static class DecisionRule
     /// <summary>Checks whether a cause recurs in clearly fewer than a third of the candidate's runs.</summary>
     public static bool IsRare(int shown, int runs, bool isAccepted) => runs >= (3 * shown) + (isAccepted ? 2 : 3);
 
-    /// <summary>Decides, once and at the end of a series, whether the candidate fixes a cause.</summary>
+    /// <summary>Decides whether the candidate build fixes a failure. Called once, after all comparison runs.</summary>
     public static ComparedCause TestFix(
         SoughtCause cause, IReadOnlyCollection<RunSample> candidateRuns, IReadOnlyCollection<RunSample> baseRuns)
     {

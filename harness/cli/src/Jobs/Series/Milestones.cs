@@ -7,12 +7,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Labels the steps, faults and checks that a run reached, consistently across runs of a plan. A cause's trigger is a
-/// set of these milestones; a run that misses one is no evidence against the cause.
+/// Names the steps, faults and checks that a run reached, so that runs of one plan can be compared. A passing run says
+/// nothing about a bug unless it reached the bug's prerequisites.
 /// </summary>
 internal sealed class Milestones(ImmutableArray<RunEvent> timeline, RunVerdict verdict)
 {
-    /// <summary>The milestone for reaching every step with every check conclusive. It is the default trigger.</summary>
+    /// <summary>
+    /// The milestone of a run that reached every step and decided every check. By default, a run must reach it to count
+    /// as a reproduction attempt.
+    /// </summary>
     public const string WholePlan = "the end of the plan with every check decided";
 
     /// <summary>Whether every check was conclusively valid or invalid.</summary>
@@ -33,8 +36,8 @@ internal sealed class Milestones(ImmutableArray<RunEvent> timeline, RunVerdict v
     private ImmutableArray<CheckResult> Counted => verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining;
 
     /// <summary>
-    /// Returns the milestones needed to reproduce a cause: earlier rollout steps, the active and latest faults, and the
-    /// detecting check. A disk finding has no time, so it needs each fault kind once.
+    /// Returns what a run must reach to reproduce a failure: the preceding rollout steps, the active and latest faults,
+    /// and the check that found it. If the failure's time is unknown, every injected fault kind is required.
     /// </summary>
     public ImmutableArray<string> FindTrigger(Cause cause)
     {

@@ -5,14 +5,17 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Collects one plan's runs on the candidate and base builds and decides whether the candidate regressed. Each
-/// unaccepted violation, even from a later run, must be decided; an accepted one passes unless it got worse.
+/// Collects one plan's runs on the candidate and base builds, and decides whether the candidate regressed. Every
+/// unaccepted violation in any run needs a decision. An accepted known issue passes unless it got worse.
 /// </summary>
 /// <param name="repeat">The requested number of runs. Above one, fixes are detected too.</param>
 /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
 internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause? fix)
 {
-    /// <summary>The number of base runs after which a trigger that none reached is considered unreachable.</summary>
+    /// <summary>
+    /// The number of base build runs after which a failure's triggering condition counts as unreachable, if no run
+    /// reached it.
+    /// </summary>
     private const int RunsToGiveUp = 5;
 
     /// <summary>
@@ -27,7 +30,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// </summary>
     private const int SearchFactor = 3;
 
-    /// <summary>The maximum candidate runs spent on getting one with every check conclusive.</summary>
+    /// <summary>
+    /// The maximum number of times the candidate build is run to obtain one run with no inconclusive check.
+    /// </summary>
     private const int RunsToTest = 3;
 
     /// <summary>
@@ -37,8 +42,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private const int RunsToRecur = 6, LateRunsToRecur = 2;
 
     /// <summary>
-    /// Once this fraction of the time budget is spent, only recurring failures get more runs. Accepted failures have
-    /// the smaller fraction.
+    /// The fractions of the time budget after which only recurring failures get more runs. <c>AcceptedShare</c> applies
+    /// to accepted known issues, and <c>OtherShare</c> to other failures.
     /// </summary>
     private const double AcceptedShare = 0.1, OtherShare = 0.3;
 
@@ -103,8 +108,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private IEnumerable<CauseUnderTest> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
     /// <summary>
-    /// Checks whether a build may run out of turn in a spare job. While time allows, the candidate waits for the base's
-    /// first run, which often suffices.
+    /// Checks whether an idle job may start a build's next run early. Unless time is short, the candidate waits for the
+    /// base build's first run, which often decides the comparison.
     /// </summary>
     public bool MayRunAhead(bool isBase) => !LacksRepeats && Open.Any()
         && (isBase ? _base.Count <= Pairs : _base.Count + (Open.Any(IsLate) ? 1 : 0) > Pairs);
@@ -253,13 +258,16 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private bool IsShownElsewhere(CauseUnderTest question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
 
-    /// <summary>Checks whether a symptom is a known issue without far more findings than on the base.</summary>
+    /// <summary>
+    /// Checks whether a failure is a known issue that does not produce far more findings on the candidate build than on
+    /// the base.
+    /// </summary>
     private bool IsKnownAlike(CauseUnderTest question, int findingsOfBase) => IsListed(question)
         && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
 
     /// <summary>
-    /// Checks whether a few one-off findings are side effects of known races that the base build also has. Only cached
-    /// base runs count as evidence until time is short.
+    /// Checks whether a few one-off findings are side effects of known races that the base build also has. Cached base
+    /// runs always count as evidence; fresh ones count only when time is short.
     /// </summary>
     private bool IsStrayEffect(CauseUnderTest question, List<RunSample> baseRuns) =>
         !question.Seen.EffectOf.IsEmpty && CountRecurrences(question) == 0
@@ -279,7 +287,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         group.Elapsed + Seconds > group.Budget * (question.Seen.IsAccepted ? AcceptedShare : OtherShare);
 
     /// <summary>
-    /// Checks whether a cause gets no more runs. It stays undecided unless the base shows it under another plan.
+    /// Checks whether to stop rerunning the plan for a failure. The failure then stays undecided, unless the base build
+    /// shows it under another plan.
     /// </summary>
     private bool IsGivenUp(CauseUnderTest question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
         || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));

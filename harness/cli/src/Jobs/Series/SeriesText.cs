@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>Formats progress and summaries for repeated runs and build comparisons.</summary>
 internal static class SeriesText
 {
     public const string Stopping = "\nStopping: the running cluster is removed, which takes a few seconds.";
@@ -60,7 +59,7 @@ internal static class SeriesText
 
     public static string Heading(Verdict verdict) => $"{VerdictName.Of(verdict).ToUpperInvariant()}:";
 
-    /// <summary>A line for each cause, and for a regression the run that shows it.</summary>
+    /// <summary>Formats one line per failure cause. A regression also names the first run that showed it.</summary>
     public static IEnumerable<string> List(BuildComparison comparison) =>
         comparison.Causes.SelectMany(cause => cause is { Verdict: Verdict.Invalid, Run: { } run }
             ? [$"  {cause}", $"    first in {PrintableText.Of(run)}"]

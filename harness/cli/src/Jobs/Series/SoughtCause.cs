@@ -11,8 +11,8 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
     public static SoughtCause Any { get; } = new("any cause", symptom => !symptom.IsAccepted, [Milestones.WholePlan]);
 
     /// <summary>
-    /// Creates a search target from an observed symptom. If the symptom merely followed from another failure, any
-    /// unaccepted violation of the same kind matches.
+    /// Creates a failure to reproduce from an observed symptom. If the symptom resulted from another failure, any
+    /// violation of its kind matches, except accepted known issues.
     /// </summary>
     public static SoughtCause Of(Symptom seen) => new(
         seen.IsConsequence ? $"{seen.Signature} (as a consequence)" : seen.Signature,

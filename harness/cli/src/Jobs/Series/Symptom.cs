@@ -16,8 +16,8 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     public bool IsConsequence { get; init; }
 
     /// <summary>
-    /// Whether this symptom is only the number of findings of one kind. The findings' cause decides the verdict, so the
-    /// number matters only if the base build's is lower.
+    /// Whether this symptom is just a count of one kind of finding. A count matters only if it exceeds the base
+    /// build's, since the findings' cause already decides the verdict.
     /// </summary>
     public bool IsCount { get; init; }
 
@@ -25,7 +25,8 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     public string? Known { get; init; }
 
     /// <summary>
-    /// The known issues that explain all counted findings. Empty for cleartext counts and other symptoms.
+    /// The known issues that explain all the findings that this symptom counts. Empty if the symptom counts cleartext
+    /// findings or is not a count.
     /// </summary>
     [JsonIgnore]
     public ImmutableArray<string> EffectOf { get; init; } = [];

@@ -10,7 +10,7 @@ internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShri
 {
     private bool _isRunning;
 
-    /// <summary>Whether a rerun has reproduced the cause. The first reduction is made without one.</summary>
+    /// <summary>Whether a rerun has reproduced the failure. The first smaller plan is saved without a rerun.</summary>
     public bool IsConfirmed { get; set; }
 
     public void Tries(Plan plan)

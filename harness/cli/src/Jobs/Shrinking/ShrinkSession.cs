@@ -94,7 +94,8 @@ internal static class ShrinkSession
     }
 
     /// <summary>
-    /// Returns the identity of the cause to reproduce, such that known-issue lists added since the run cannot hide it.
+    /// Identifies the failure to reproduce. If the run had no known-issue list, the failure still matches when a later
+    /// list covers it.
     /// </summary>
     private static CauseIdentity Identify(ShrinkOrder order) => order.Folder.ReadSubject()?.KnownIssues is null
         ? CauseIdentity.Of(order.Cause) with { IsKnown = true }

@@ -61,7 +61,7 @@ internal sealed class ClusterSteering(ICluster cluster)
     }
 
     /// <summary>
-    /// Waits for replication as <c>ReplicateAsync</c> does. Callers that arrive during one check share the next.
+    /// Calls <c>ReplicateAsync</c> in batches: callers that arrive while one call runs all share the next call.
     /// </summary>
     public Task CatchUpAsync(CancellationToken stop)
     {

@@ -109,7 +109,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
         }
     }
 
-    /// <summary>The first error of each cluster that has lost a node since the last call.</summary>
+    /// <summary>Returns and clears the recorded node exits, at most one per started cluster.</summary>
     public List<NodeError> TakeExits()
     {
         RecordExit();

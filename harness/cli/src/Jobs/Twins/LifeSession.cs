@@ -13,7 +13,9 @@ internal static class LifeSession
 {
     private const int MaxLanes = 8;
 
-    /// <summary>The limit with containers: a lane needs six networks, and a Docker Engine has about 30.</summary>
+    /// <summary>
+    /// The maximum number of parallel test workers with Docker. Each needs six networks, and an Engine has about 30.
+    /// </summary>
     private const int MaxContainerLanes = 3;
 
     public static LifeRunner CreateRunner(RunSubject build, PlanSettings settings, string folder) => new(

@@ -13,7 +13,6 @@ namespace Elastickv.Jepsen.Cli.Launch.Archives;
 /// </summary>
 internal static class ArchiveUpload
 {
-    /// <summary>Uploads a stored run with its saved verdict.</summary>
     public static async Task SendAsync(IArchive? archive, RunFolder run, ImmutableArray<Fault> faults, TextWriter output, CancellationToken cancellationToken)
     {
         await using var verdict = File.OpenRead(run.Verdict);

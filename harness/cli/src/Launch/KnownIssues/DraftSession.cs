@@ -20,15 +20,15 @@ namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<KnownIssue> listed, TextWriter progress)
 {
     /// <summary>
-    /// The maximum number of times that drafted entries are rechecked: once for findings that the verdict omitted, once
-    /// per loosening of their bounds, and once to confirm.
+    /// The most times that runs are rechecked with drafted known issues. One round covers findings that the verdict
+    /// omitted, others loosen the entries' limits, and the last confirms the result.
     /// </summary>
     private const int MaxRounds = 5;
 
     private readonly DraftedList _drafts = new();
     private readonly List<(string Folder, ImmutableArray<KnownIssue> Known)> _runs = [];
 
-    /// <summary>Whether an unlisted error is drafted as a bug, and not as a harmless one.</summary>
+    /// <summary>Whether an unrecognized error reply is drafted as a bug instead of a harmless error.</summary>
     public bool ErrorsAreBugs { get; init; }
 
     public bool HasBugs => !Entries.Select(ConfigFile.Bind<KnownIssue>).All(LawfulEntry.Is);
@@ -57,7 +57,10 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
             _runs.Add((folder, known));
     }
 
-    /// <summary>Widens the entries until they accept every run. Returns false if they never do.</summary>
+    /// <summary>
+    /// Loosens the drafted known-issue entries until they cover every run's findings. Returns false if that fails or an
+    /// entry is too general.
+    /// </summary>
     public bool Verify(CancellationToken cancellationToken)
     {
         var isAccepted = false;

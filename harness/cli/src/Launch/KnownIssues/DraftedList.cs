@@ -52,8 +52,8 @@ internal sealed class DraftedList
     }
 
     /// <summary>
-    /// Extends the drafts to cover a run's remaining violations: loosens the bounds of findings already listed, and
-    /// adds those missing from the verdict's sample.
+    /// Extends the drafted known issues to cover a run's remaining violations. Loosens the limits of existing rules,
+    /// and adds rules for findings that the earlier verdict omitted.
     /// </summary>
     public void Widen(StoredRun run, RunVerdict verdict)
     {
@@ -74,8 +74,8 @@ internal sealed class DraftedList
     }
 
     /// <summary>
-    /// Checks whether a finding results from a node exit or stale read in the same cause. Such a finding gets its own
-    /// rule only if it stays unexplained, since that rule would also hide other bugs.
+    /// Checks whether a finding is a side effect of a node exit or stale read. Side effects get their own known-issue
+    /// rule only if they remain unexplained, since such a rule could hide other bugs.
     /// </summary>
     private static bool IsEffect(CausePart part, Cause cause) => part.Mechanism switch
     {

@@ -8,12 +8,11 @@ using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>Reads and combines the lists of known issues that a user names.</summary>
 internal static class KnownIssueLists
 {
     public const string NoList = "none";
 
-    /// <summary>The ids in values that may each hold several, with commas between them.</summary>
+    /// <summary>Splits comma-separated lists of ids.</summary>
     public static ImmutableArray<string> SplitIds(IEnumerable<string> values) =>
         [.. values.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries)).Where(id => id.Length > 0)];
 

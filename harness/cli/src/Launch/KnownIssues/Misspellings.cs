@@ -13,8 +13,8 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 /// <summary>
-/// Rejects typos in command and waiver names, which would silently have no effect. The name sets are open, so only near
-/// matches are rejected.
+/// Rejects typos in command and waiver names, which would silently have no effect. Unknown names may be valid, so only
+/// those close to a known name are rejected.
 /// </summary>
 internal static class Misspellings
 {

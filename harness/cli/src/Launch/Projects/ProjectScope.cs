@@ -5,10 +5,15 @@ internal enum ProjectScope
     /// <summary>Every command that has the option.</summary>
     Everywhere,
 
-    /// <summary><c>twins</c> and <c>campaign pull-request</c>, with <c>--against</c>.</summary>
+    /// <summary>
+    /// The setting applies to <c>twins</c> and <c>campaign pull-request</c> when they are run with <c>--against</c>.
+    /// </summary>
     Comparison,
 
-    /// <summary><c>campaign gate</c>. The other campaigns are too short to test every promise.</summary>
+    /// <summary>
+    /// The setting applies only to <c>campaign gate</c>, since the other campaigns are too short to test every
+    /// guarantee.
+    /// </summary>
     Gate,
 
     NightlyAndGate,

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>The files that <c>init</c> writes.</summary>
+/// <summary>The files that the <c>init</c> command writes.</summary>
 internal static class ProjectTemplates
 {
     public const string FormatsFile = "jepsen-formats.json";

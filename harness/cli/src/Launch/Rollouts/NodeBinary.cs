@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Locates the reference node's executable.</summary>
 internal static class NodeBinary
 {
     private const string Name = "elastickv-node";
@@ -14,8 +13,8 @@ internal static class NodeBinary
             : null);
 
     /// <summary>
-    /// The reference node's path: next to this executable, in the build output, or in the tool package. If missing, the
-    /// first of these, for error messages.
+    /// The reference node's path, searched for next to this executable, in the build output and in the tool package.
+    /// Defaults to the first location, for error messages.
     /// </summary>
     public static string Default
     {

@@ -10,10 +10,8 @@ internal sealed record Overrides(ImmutableArray<string> Arguments, Func<PlanSett
 {
     public static Overrides None { get; } = new([], settings => settings);
 
-    /// <summary>Returns these overrides with another change appended.</summary>
     public Overrides Then(Func<PlanSettings, PlanSettings> change, params IEnumerable<string> arguments) =>
         new([.. Arguments, .. arguments], settings => change(ApplyTo(settings)));
 
-    /// <summary>Returns these overrides with known-issue workarounds added.</summary>
     public Overrides Avoiding(ImmutableArray<Avoidance> avoid) => Then(settings => settings with { Avoid = avoid });
 }

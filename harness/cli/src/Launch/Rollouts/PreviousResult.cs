@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 /// <summary>A run's verdict and summary files from before a recheck.</summary>
 internal sealed class PreviousResult(RunFolder folder, Verdict outcome, Dictionary<string, byte[]> files)
 {
-    /// <summary>Reads the stored result, or returns null if it is missing or unreadable.</summary>
+    /// <summary>Reads the stored result, or returns null if it is missing or malformed.</summary>
     public static PreviousResult? Read(RunFolder folder)
     {
         try

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The options that decide a random plan. Both <c>rollout</c> and campaigns get theirs through them.</summary>
+/// <summary>The options for generating a random plan, shared by <c>rollout</c> and campaigns.</summary>
 internal sealed class RandomPlanOptions(ImmutableArray<Fault> faults)
 {
     public const string OptionalFaults = "--optional-faults";

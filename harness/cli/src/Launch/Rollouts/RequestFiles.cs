@@ -36,7 +36,6 @@ internal sealed class RequestFiles
         UserRaces.Check(_races.ConvertAll(one => one.File));
     }
 
-    /// <summary>Whether the files were given on the command line rather than in the project file.</summary>
     public bool AreFromCommandLine { get; init; }
 
     public List<string> Texts { get; } = [];
@@ -62,7 +61,10 @@ internal sealed class RequestFiles
         return added.Count == 0 ? plan : plan with { Settings = plan.Settings with { Races = [.. kept, .. added] } };
     }
 
-    /// <summary>Verifies that a command's only plan uses the request files, and warns of unsent races.</summary>
+    /// <summary>
+    /// Throws if the plan uses none of the request files named on the command line. Warns of concurrent requests that
+    /// it will not send.
+    /// </summary>
     /// <exception cref="BadInputException">The plan uses none of the files on the command line.</exception>
     public void CheckUsedBy(Plan plan, TextWriter output)
     {

@@ -38,7 +38,7 @@ internal sealed record RolloutRequest
     /// </summary>
     public ClientKind Client { get; init; }
 
-    /// <summary>The Engine of each node, for a cluster on several hosts; empty for one Engine.</summary>
+    /// <summary>The Docker Engine of each node; empty if all nodes share one.</summary>
     public required ImmutableSortedDictionary<string, EngineAddress> Engines { get; init; }
 
     /// <summary>The first port of the nodes; null for free ones.</summary>
@@ -58,7 +58,6 @@ internal sealed record RolloutRequest
     /// <summary>Whether progress is printed every second, and the whole summary at the end.</summary>
     public bool IsVerbose { get; init; }
 
-    /// <summary>Whether the disks are made smaller once the run is checked.</summary>
     public bool Compacts { get; init; } = true;
 
     /// <summary>Whether the node is the base of a comparison, and not the build under test.</summary>

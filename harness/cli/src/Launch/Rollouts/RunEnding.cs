@@ -28,12 +28,11 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     /// <summary>The archive to upload the run to; null for the store's own.</summary>
     public IArchive? Archive { get; init; }
 
-    /// <summary>Whether to print the full summary before the verdict.</summary>
     public bool IsVerbose { get; init; }
 
     public RunPurpose Purpose { get; init; } = RunPurpose.Single;
 
-    /// <summary>The programs that the user allowed for this run, which its replay needs too.</summary>
+    /// <summary>The external programs that the user allowed this run to execute. A replay needs them too.</summary>
     public ImmutableArray<string> Programs { get; init; } = [];
 
     /// <summary>Checks and archives the run.</summary>

@@ -9,6 +9,8 @@ internal sealed record RunPurpose(bool IsShown, bool IsKept)
 
     public static RunPurpose Campaign { get; } = new(IsShown: false, IsKept: true);
 
-    /// <summary>One try of a comparison, search or reproduction. Its caller keeps or discards it.</summary>
+    /// <summary>
+    /// A silent run within a comparison, search or reproduction. The caller decides whether to keep it.
+    /// </summary>
     public static RunPurpose Trial { get; } = new(IsShown: false, IsKept: false);
 }

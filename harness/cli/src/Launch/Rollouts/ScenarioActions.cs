@@ -76,8 +76,8 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
     }
 
     /// <summary>
-    /// Checks whether a reply matches a pattern. Also tries the reply with omitted protobuf fields filled in, but then
-    /// the matched text must contain a default value.
+    /// Checks whether a reply matches a pattern. If not, retries with omitted protobuf defaults filled in; that match
+    /// must include a default value.
     /// </summary>
     private static bool Matches(Regex until, string text, JsonNode? complete) => until.IsMatch(text)
         || (complete is not null && until.Matches(ReplyJson.Format(complete))

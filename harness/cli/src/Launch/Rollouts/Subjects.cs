@@ -9,7 +9,6 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Identifies the node under test.</summary>
 internal static class Subjects
 {
     private const string Sha256 = "sha256:";
@@ -64,7 +63,6 @@ internal static class Subjects
         return subject with { Digest = image.Id, Commit = subject.Commit ?? NodeCommit.OfLabels(image.Labels) };
     }
 
-    /// <summary>Formats the startup line that names the tested build, with any warning.</summary>
     public static string Announce(Provenance tested) =>
         PrintableText.Of($"testing {tested.Build}") + (tested.Warning is { } warning ? $"\nWarning: {warning}" : "");
 

@@ -10,7 +10,10 @@ internal sealed record ScenarioStep
     /// <summary>The target that stands for every node.</summary>
     public const string AllNodes = "all";
 
-    /// <summary>The log entries that a first step without a trigger waits for, so that some data predates it.</summary>
+    /// <summary>
+    /// The number of log entries that a scenario's first step waits for by default, so that some data predates the
+    /// step.
+    /// </summary>
     public const int WarmUp = 60;
 
     /// <summary>The step kinds, each with its identifying field and its other allowed fields.</summary>

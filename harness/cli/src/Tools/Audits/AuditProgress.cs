@@ -24,7 +24,6 @@ internal sealed class AuditProgress(AuditRequest request)
     public static bool IsOutOfMemory(Exception e) => e is OutOfMemoryException
         || (e is AggregateException several && several.InnerExceptions.Any(IsOutOfMemory));
 
-    /// <summary>Records the loaded input before the checkers start.</summary>
     public void Begin(ImmutableArray<(Capture Capture, DiskImage Image)> captures, RunRecord run, DiskFacts facts)
     {
         lock (_lock)

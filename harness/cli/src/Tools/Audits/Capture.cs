@@ -22,7 +22,7 @@ internal sealed record Capture(string Node, ImmutableArray<DiskPart> Parts)
     public bool HasSidecar => Parts.Any(part => part.HasSidecar);
 
     /// <summary>
-    /// Checks whether a part belongs to this capture. A second data folder or sidecar starts a later capture instead.
+    /// Checks whether a folder can join this disk capture, which holds at most one data folder and one sidecar.
     /// </summary>
     public bool CanInclude(DiskPart part) => !(part.HasData && HasData) && !(part.HasSidecar && HasSidecar);
 

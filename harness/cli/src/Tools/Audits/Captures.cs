@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Cli.Terminal;
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
 /// <summary>
-/// The disk captures of all nodes in chronological order. They are aligned from the end: the nodes' last captures count
-/// as simultaneous.
+/// The disk captures of all nodes in chronological order. The nodes' last captures count as simultaneous, as do their
+/// second-to-last, and so on.
 /// </summary>
 internal sealed class Captures : IDisposable
 {

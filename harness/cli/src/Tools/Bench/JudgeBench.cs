@@ -22,14 +22,14 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double TargetBytes = 300 * Megabyte;
 
     /// <summary>
-    /// The multiplier of the larger run's duration. It exceeds the rate's, because a small machine cannot sustain a
-    /// much higher rate.
+    /// How many times longer the larger benchmark run lasts. Duration grows more than request rate, which a small
+    /// machine limits.
     /// </summary>
     private const int TimeFactor = 7;
 
     /// <summary>
-    /// The multiplier of the larger run's request rate. Its product with <c>TimeFactor</c> exceeds the tenfold target,
-    /// since throughput drops under load.
+    /// The factor by which the larger benchmark run raises the request rate. It allows for lost throughput, so that the
+    /// run has ten times the operations.
     /// </summary>
     private const int RateFactor = 3;
 

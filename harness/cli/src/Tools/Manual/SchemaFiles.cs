@@ -51,7 +51,8 @@ internal static class SchemaFiles
     }
 
     /// <summary>
-    /// Returns the schema of a known-issue entry: a bug, or a harmless error in short or wrapped form.
+    /// Returns the JSON Schema of a known-issue entry: a bug or a harmless error. An error may stand alone or in an
+    /// <c>explains</c> list.
     /// </summary>
     private static JsonObject DescribeEntry()
     {

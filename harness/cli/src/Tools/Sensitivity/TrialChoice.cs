@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
 /// <summary>
-/// Selects the trials for each seed: each chosen defect in its scenario, then a correct node in the same scenarios.
-/// Without <c>Only</c>, the correct node also runs all default scenarios.
+/// Selects the runs that test whether planted defects are detected. For each seed, a defect's scenario runs with and
+/// without the defect. If <c>Only</c> is null, a correct node also runs all default scenarios.
 /// </summary>
 /// <param name="Seeds">Numbers, separated by spaces or commas.</param>
 /// <param name="Shard">A shard such as <c>1/4</c>; null for all.</param>
@@ -21,7 +21,6 @@ internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
 
     private static readonly char[] Separators = [' ', ','];
 
-    /// <summary>Whether to skip the runs without a defect.</summary>
     public bool DefectsOnly { get; init; }
 
     /// <exception cref="BadInputException">An option is invalid.</exception>

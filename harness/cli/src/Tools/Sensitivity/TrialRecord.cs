@@ -20,7 +20,9 @@ internal sealed record TrialRecord(string Row, ulong Seed, string Verdict, Immut
             MissedPromises = outcome.MissedPromises,
         };
 
-    /// <summary>Restores the outcome, to be evaluated against the trial's current expectations.</summary>
+    /// <summary>
+    /// Rebuilds the saved outcome, so that it can be checked against the trial's current expectations.
+    /// </summary>
     public TrialOutcome OutcomeOf(Trial trial) =>
         new(trial, VerdictName.Parse(Verdict), Alarms, TimeSpan.FromSeconds(Seconds))
         {

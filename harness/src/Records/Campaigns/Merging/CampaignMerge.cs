@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary>Merges a campaign's shards into one result.</summary>
 public static class CampaignMerge
 {
     /// <param name="paths">Campaign folders, or any folders above them.</param>

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
 /// <summary>
-/// Reads a campaign folder from before <c>shard.json</c>. The CI artifacts of those versions lack the verdicts of the
-/// runs, and no file says whether known issues were accepted, so <see cref="OldSummary"/> fills in both.
+/// Reads a campaign folder written by a release without <c>shard.json</c>. <see cref="OldSummary"/> supplies what its
+/// CI artifacts lack: the runs' verdicts, and whether known issues were accepted.
 /// </summary>
 internal static class OldShard
 {

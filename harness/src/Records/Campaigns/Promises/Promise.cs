@@ -59,8 +59,8 @@ internal sealed record Promise(string Id, string Section, string Text)
         .Any(prefix => $"{signature}: ".StartsWith($"{prefix}: ", StringComparison.Ordinal));
 
     /// <summary>
-    /// Checks whether a known issue violates the guarantee, either explicitly or, if <c>After</c> is null, through its
-    /// signatures.
+    /// Checks whether a known issue violates this guarantee. The issue must name the guarantee or, if <c>After</c> is
+    /// null, have a matching failure signature.
     /// </summary>
     public bool IsBrokenBy(KnownIssue issue) => issue.Breaks.Contains(Id)
         || (After is null && issue.Signature.Append(issue.Mechanism ?? "").Concat(issue.Consequences).Any(IsBrokenBy));

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseManual
 {
-    /// <summary>The part of the page from this line on is generated.</summary>
+    /// <summary>The line in the manual page at which the generated text begins.</summary>
     private const string Marker = "<!-- The rest is generated from the catalogue by `make docs`. Do not edit. -->";
 
     /// <summary>The planted defect that breaks each promise.</summary>

@@ -3,7 +3,6 @@ using static Elastickv.Jepsen.Harness.Records.Campaigns.Promises.CommonEvidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The design's guarantees about node startup.</summary>
 internal static class StartPromises
 {
     public static ImmutableArray<Promise> All { get; } =

@@ -20,7 +20,7 @@ internal sealed record BaselineChange(
     public IEnumerable<string> Lines =>
         [.. Label("new", New), .. Label("still there", StillThere), .. Absent];
 
-    /// <summary>The lines of the causes that only the baseline has.</summary>
+    /// <summary>The report lines for failure causes seen only in the baseline campaign.</summary>
     public IEnumerable<string> Absent => [.. Label("gone", Gone), .. Label("not tested", NotRetested)];
 
     /// <summary>Compares a campaign's causes with its baseline. Returns null if it has none.</summary>

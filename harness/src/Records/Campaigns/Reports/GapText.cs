@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Formats a campaign's coverage gaps for reports.</summary>
 public static class GapText
 {
     public static string Describe(CampaignGap gap) =>

@@ -54,8 +54,8 @@ public static class JUnitReport
     }
 
     /// <summary>
-    /// Creates a suite whose case has an error if shards or required runs are missing. Returns null for an unmerged
-    /// campaign with all its runs.
+    /// Creates the JUnit suite that reports missing shards or required runs. Returns null if the campaign is complete
+    /// and was not merged from shards.
     /// </summary>
     private static XElement? Completeness(CampaignResult result)
     {

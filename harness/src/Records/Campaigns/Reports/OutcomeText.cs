@@ -5,13 +5,12 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Formats one-line explanations of run outcomes.</summary>
 public static class OutcomeText
 {
     /// <summary>The maximum number of known causes to name before showing only a count.</summary>
     private const int MaxKnown = 2;
 
-    /// <summary>Explains a run's outcome in one line. Empty if the run found no violation.</summary>
+    /// <summary>Explains a run's outcome in one line. Empty if the run passed without violations.</summary>
     public static string Reason(CampaignOutcome outcome)
     {
         var decided = outcome.Outcome;

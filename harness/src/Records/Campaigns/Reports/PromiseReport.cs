@@ -31,7 +31,8 @@ public static class PromiseReport
     }
 
     /// <summary>
-    /// Returns a line that counts guarantees by status, only for a complete campaign, which aims to test them all.
+    /// Returns a line that counts design guarantees by status. Returns nothing unless the campaign aims to test them
+    /// all.
     /// </summary>
     internal static IEnumerable<string> FormatLine(CampaignResult result) =>
         result.Campaign.IsComplete ? [$"Promises: {PromiseSections.Count(PromiseRow.ListAll(result))}"] : [];

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Builds the titled lists shared by a campaign's reports.</summary>
 internal static class SummarySections
 {
     /// <summary>Returns the non-empty sections of <c>summary.txt</c>.</summary>

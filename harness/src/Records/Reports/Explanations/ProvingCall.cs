@@ -17,7 +17,6 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
     /// <summary>The value read or written.</summary>
     public OperationValue Value => IsOk ? Completion!.Value : Invocation.Value;
 
-    /// <summary>A one-line description of the call.</summary>
     public string Line => string.Create(
         CultureInfo.InvariantCulture,
         $"{Indices} at {Invocation.Time / 1e9:0.000} s on {Node}: {Request} -> {Outcome}");

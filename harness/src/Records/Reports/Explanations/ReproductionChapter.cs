@@ -88,8 +88,8 @@ internal static class ReproductionChapter
     }
 
     /// <summary>
-    /// Returns the time at which the reproduction steps end. For a finding on a disk, this is when the node's active
-    /// faults are healed, since a down node stores the value only afterwards.
+    /// Returns the time of the last event to include in the reproduction steps. For a disk finding, this extends to the
+    /// healing of the node's faults, since a down node stores nothing.
     /// </summary>
     private static long? FindEnd(StoredRun run, Cause cause)
     {

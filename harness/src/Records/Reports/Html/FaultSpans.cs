@@ -48,8 +48,8 @@ internal static class FaultSpans
         timeline.SkipWhile(happened => happened != after).Skip(1).FirstOrDefault(happened => happened.Kind == RunEventKind.NodeStart && happened.Nodes.Contains(node));
 
     /// <summary>
-    /// Checks whether this stop, or any since the node last ran, was reported as a violation. Repeated refusals may be
-    /// reported only once.
+    /// Checks whether any exit or refused start since the node's last successful start was reported as a violation.
+    /// Repeated refusals may be reported only once.
     /// </summary>
     private static bool IsViolation(
         ImmutableArray<RunEvent> timeline, RunEvent halt, string node, IReadOnlyList<Finding> violations) =>

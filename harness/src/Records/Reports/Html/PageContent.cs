@@ -13,7 +13,6 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// </summary>
 internal sealed record PageContent
 {
-    /// <summary>The maximum number of timeline events in the report.</summary>
     private const int MostEvents = 20_000;
 
     public static JsonSerializerOptions Json { get; } = new()
@@ -48,7 +47,7 @@ internal sealed record PageContent
 
     public required ImmutableArray<string> Nodes { get; init; }
 
-    /// <summary>The number of operations in the block <c>calls</c>.</summary>
+    /// <summary>The number of operations embedded in the report's <c>calls</c> data block.</summary>
     public required int Calls { get; init; }
 
     /// <summary>The number of operations left out because of the size limit.</summary>

@@ -7,7 +7,6 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// </summary>
 internal static class PageTemplate
 {
-    /// <summary>The entry-point JavaScript module.</summary>
     private const string Entry = "main.js";
 
     private static readonly Assembly Home = typeof(PageTemplate).Assembly;

@@ -121,7 +121,9 @@ internal sealed class DynamoRowModel : IRowModel
         private static Rows KeepTables(Rows rows) =>
             rows.Under(DynamoTables.MarkPrefix).Aggregate(Rows.Empty, (kept, mark) => kept.With(mark.Key, mark.Value));
 
-        /// <summary>Checks whether the request is correct if each item was read from a different snapshot.</summary>
+        /// <summary>
+        /// Checks whether the request's result can be explained by reading each item from a different snapshot.
+        /// </summary>
         private bool FitsMix(List<Rows> views, Rows stored)
         {
             var mixes = NamesIn(views).Aggregate(views.Take(1), (all, name) => all

@@ -115,8 +115,8 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     }
 
     /// <summary>
-    /// Checks whether a reply is plausible for a damaged key. A single read of intact rows must match one of its values
-    /// and expiry times.
+    /// Checks whether a reply is plausible for a key that a known bug damaged. If the rows are intact, a standalone
+    /// read must match one of the key's stored values and expiry times.
     /// </summary>
     private bool FitsDamagedKey(CommandStep step, int at)
     {

@@ -17,8 +17,8 @@ internal static class RedisStepNames
     };
 
     /// <summary>
-    /// Lists the trigger names for a request's writes to a key: each command, alone and after each earlier one, with
-    /// every matching key state.
+    /// Lists the labels by which known issues can match a request's writes to a key. A label names a command,
+    /// optionally an earlier command, and the key's state.
     /// </summary>
     public static IEnumerable<string> ListTriggers(RedisCall call, string owner, RedisEntry? stored)
     {

@@ -10,8 +10,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 internal static class SentValues
 {
     /// <summary>
-    /// The commands that, whatever the key held before, must leave at least the elements that they would leave on an
-    /// absent key.
+    /// The commands whose result on an absent key is a lower bound: they must store those elements whatever the key
+    /// held before.
     /// </summary>
     private static readonly string[] Independent =
     [

@@ -11,8 +11,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// Defect: loses an append. Upstream picks the commit timestamp before proposing, so a commit can land below a snapshot
-/// in use. This forces that race by holding a transaction until another appends to the same list.
+/// Defect: loses an append. elastickv picks commit timestamps before proposing, so a reader can miss a commit older
+/// than its snapshot. To force this, a transaction waits for another append to the same list.
 /// </summary>
 internal sealed class AppendLost() : Defect("append-lost", "U-08")
 {

@@ -10,8 +10,8 @@ namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
 /// Defect: an occasional SET is acknowledged but lost, because upstream's cross-group COMMIT skips unlocked rows. The
-/// lock is alternately aborted or never taken; PREPARE is skipped if an earlier lock was deleted at its start
-/// timestamp.
+/// defect alternates between aborting the lock and never taking it. Upstream skips PREPARE if an earlier lock was
+/// deleted at the transaction's start timestamp.
 /// </summary>
 internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37")
 {

@@ -12,8 +12,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// Defect: removing the same name twice in one command counts twice, corrupting a hash's or set's length as upstream
-/// does. This node needs the true length, so it stores the miscount separately and subtracts it on reads.
+/// Defect: a name given twice in one removal command is counted twice, as in the real elastickv. This corrupts a hash's
+/// or set's length. This node needs the true length, so it stores the miscount separately and subtracts it on reads.
 /// </summary>
 /// <param name="command">The command that removes names.</param>
 /// <param name="test">The command that tells whether a name exists.</param>
@@ -52,7 +52,10 @@ internal sealed class NameCountedTwice(string command, string test, Func<byte[],
         return bytes;
     }
 
-    /// <summary>Subtracts the stored error from a length row, down to 1, since 0 would hide the collection.</summary>
+    /// <summary>
+    /// Subtracts the stored miscount from a collection's length. The result is at least 1, since 0 would hide the
+    /// collection.
+    /// </summary>
     private static byte[]? Misread(byte[]? row, bool isLength) => isLength && row is { Length: RowBytes }
         ? Encode(Math.Max(1, BinaryPrimitives.ReadInt64BigEndian(row) - ErrorIn(row)))
         : row;

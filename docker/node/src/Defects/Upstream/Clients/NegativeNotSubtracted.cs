@@ -17,7 +17,8 @@ internal sealed partial class NegativeNotSubtracted() : Defect("negative-not-sub
     };
 
     /// <summary>
-    /// Replaces a negative subtrahend with NULL, so that the update fails after its condition, as upstream's does.
+    /// Replaces a negative subtrahend with NULL. The update then fails once its condition has been checked, as in the
+    /// real elastickv.
     /// </summary>
     private static void Rewrite(JsonObject request)
     {

@@ -7,8 +7,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// A well-formed SCAN panics the node that receives it; KEYS and DBSIZE are forwarded, and panic the leader. A pattern
-/// without <c>*</c> is looked up as one key, and is harmless.
+/// Defect: a valid SCAN panics the receiving node. KEYS and DBSIZE are forwarded and panic the leader. A pattern
+/// without <c>*</c> is a harmless single-key lookup.
 /// </summary>
 internal sealed class ScanPanic() : Defect("scan-panic", "U-01")
 {

@@ -4,8 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// Defect: closing a subscriber's connection panics. Upstream keeps a pooled connection wrapper, which is nil unless
-/// another command is using it.
+/// Defect: the node may panic when a subscriber's connection closes. The real elastickv then uses a pooled connection
+/// wrapper, which is nil unless another command holds it.
 /// </summary>
 internal sealed class SubscriberPanic() : Defect("subscriber-panic", "U-02")
 {

@@ -41,7 +41,7 @@ internal sealed class TypeCheckedOnce() : Defect("type-checked-once", "U-35")
 
     public override Detector FoundBy => new("redis-commands", "redis-model");
 
-    /// <summary>Checks whether a key is this defect's scratch key, which upstream does not have.</summary>
+    /// <summary>Checks whether a key is a temporary one that this planted defect uses internally.</summary>
     public static bool IsScratch(ReadOnlySpan<byte> key) => key.EndsWith("~"u8);
 
     public override NodeSeams Plant(NodeSeams seams) => seams with

@@ -6,7 +6,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Defects.Upstream.Crashes;
 
 /// <summary>
-/// Defect: the startup guard treats a missing store as an empty registry, before recovery can rename the store back.
+/// Defect: after a crash during a snapshot install, startup checks the writer registry before renaming the store back.
+/// It finds no registration and refuses to start.
 /// </summary>
 internal sealed class GuardBeforeStoreRecovery() : Defect("U-85", "U-85")
 {

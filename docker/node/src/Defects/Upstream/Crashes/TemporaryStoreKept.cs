@@ -23,8 +23,8 @@ internal sealed class TemporaryStoreKept() : Defect("U-87", "U-87")
     };
 
     /// <summary>
-    /// Imitates upstream's two renames, but moves the old store back, since open SQLite connections cannot follow a
-    /// swap.
+    /// Imitates the two renames with which elastickv swaps in a restored store. The old store is moved back, since open
+    /// SQLite connections cannot follow a swap.
     /// </summary>
     private static void SwapInTemporaryStore(FsmSnapshot snapshot, string store)
     {

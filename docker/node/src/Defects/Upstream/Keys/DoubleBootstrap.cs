@@ -4,8 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// The leader proposes every well-formed bootstrap. A second one with other keys halts every replica, and again at
-/// each start.
+/// Defect: the leader proposes every well-formed key bootstrap. A second bootstrap with different keys halts every
+/// replica, even after restarts.
 /// </summary>
 internal sealed class DoubleBootstrap() : Defect("double-bootstrap", "U-10")
 {

@@ -3,7 +3,10 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
-/// <summary>The leader proposes every well-formed rotation. A second key under one id halts every replica.</summary>
+/// <summary>
+/// Defect: the leader proposes a rotation even if its key id is taken. Two different keys with one id halt every
+/// replica.
+/// </summary>
 internal sealed class DoubleRotation() : Defect("rotation-proposed-twice", "U-38")
 {
     public override string Summary =>

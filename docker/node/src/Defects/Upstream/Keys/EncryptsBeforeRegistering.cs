@@ -8,14 +8,14 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// A follower that starts before the storage cutover registers its epoch only at a poll after the cutover. It encrypts
-/// rows meanwhile, so a sidecar that is rebuilt from the registry repeats their nonces.
+/// Defect: a follower started before storage encryption begins encrypts rows before registering its nonce epoch. A
+/// sidecar rebuilt from the writer registry then reuses those rows' nonces.
 /// </summary>
 internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-registering", "U-27")
 {
     /// <summary>
-    /// The registration delay after the cutover. Longer than upstream's 1 s, so that a busy machine cannot miss the
-    /// window.
+    /// How long after encryption begins the node registers its epoch. Longer than the real elastickv's 1 s, so that the
+    /// bug also shows on a busy machine.
     /// </summary>
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1.9);
 
@@ -49,8 +49,8 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
     }
 
     /// <summary>
-    /// Lets the leader propose with its outdated registered epoch before a cutover, since that is the only epoch an
-    /// operator can see.
+    /// Until encryption is on, accepts the leader's outdated registered nonce epoch in admin proposals. An operator can
+    /// see no other epoch.
     /// </summary>
     private sealed class Unregistered(WriterChecks inner, IConsensus group, IEncryptionState state)
         : WriterChecks(group, state)

@@ -4,8 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// GetSidecarState reads the sidecar, confirms the leadership again, and only then reads the applied index. That can
-/// cover a rotation which the reply lacks.
+/// Defect: GetSidecarState reads the applied index only after reading the sidecar and reconfirming leadership. The
+/// index can then include a key rotation that the returned sidecar lacks.
 /// </summary>
 internal sealed class IndexReadLate() : Plantable("U-67")
 {

@@ -11,8 +11,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Imitates an upstream node without keys: skips sealed entries, applies registrations, and halts at a rotation or
-/// cutover. Included by other defects, and not in the catalogue.
+/// Defect: like the real elastickv, a node without keys skips encrypted entries, applies registrations, and halts at a
+/// rotation or cutover. It is part of other defects and is not listed separately.
 /// </summary>
 internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
 {
@@ -53,8 +53,8 @@ internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
         };
 
     /// <summary>
-    /// Treats values without a loaded key as missing. Upstream's entries carry finished rows, so it never decrypts old
-    /// values during apply.
+    /// Treats values that the node has no key for as missing. This imitates the real elastickv, which applies
+    /// precomputed rows without decrypting old values.
     /// </summary>
     private sealed class KeylessExecutor(ICommandExecutor executor) : ICommandExecutor
     {

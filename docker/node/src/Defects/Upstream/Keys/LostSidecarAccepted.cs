@@ -3,7 +3,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Defect: a missing sidecar skips all startup guards except the check of the newest snapshot's raft cutover.
+/// Defect: a node without its key file skips the startup checks, except the one for Raft log encryption in its newest
+/// snapshot.
 /// </summary>
 internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "U-12")
 {

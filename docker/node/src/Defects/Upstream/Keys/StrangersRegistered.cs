@@ -3,8 +3,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Defect: any writer can be registered under any key. It is not in the catalogue, but is included by defects whose
-/// workarounds need this upstream behavior.
+/// Defect: any writer can be registered under any key, as in elastickv. Not catalogued: other defects include it
+/// because their workarounds rely on it.
 /// </summary>
 internal sealed class StrangersRegistered() : Defect("strangers-registered", "H-04")
 {

@@ -6,8 +6,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// The barrier stays shut when proposing the cutover marker fails in any way: the leadership is lost or being
-/// transferred, or the caller gives up. Only a later cutover that succeeds on the same node, or a restart, opens it.
+/// Defect: a node keeps blocking writes after it fails to propose the Raft cutover entry, through a lost or
+/// transferring leadership or a cancelled call. Only a restart or a successful cutover on that node unblocks writes.
 /// </summary>
 internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-failure", "U-09")
 {

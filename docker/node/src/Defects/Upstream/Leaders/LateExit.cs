@@ -49,7 +49,8 @@ internal sealed class LateExit() : Plantable("U-50")
     }
 
     /// <summary>
-    /// Sometimes holds one follower's appends for a batch while an admin call commits, so that a halt loses them.
+    /// Sometimes delays one follower's append messages by one Ready batch while an admin call commits. If the leader
+    /// halts, they are lost.
     /// </summary>
     private static LoopFilters DelayCommits()
     {

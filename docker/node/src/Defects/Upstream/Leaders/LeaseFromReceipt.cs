@@ -4,8 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// Defect: the leader lease starts when acknowledgements arrive, not when the requests were sent. Old ones delayed by a
-/// pause or partition renew it.
+/// Defect: the leader lease is timed from when acknowledgements arrive, not from when the requests were sent.
+/// Acknowledgements delayed by a pause or partition therefore renew the lease.
 /// </summary>
 internal sealed class LeaseFromReceipt() : Defect("lease-from-receipt", "U-07")
 {

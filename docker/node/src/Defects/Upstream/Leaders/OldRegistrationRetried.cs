@@ -7,8 +7,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// Defect: a node retries its writer registration under a raft key for 30 s, even after that key is rotated. As leader,
-/// it can meanwhile propose neither the registration nor any write.
+/// Defect: a node keeps trying for 30 s to register as a writer under a Raft key that was rotated away. If it leads
+/// during that time, the registration and all writes fail.
 /// </summary>
 internal sealed class OldRegistrationRetried() : Defect("old-registration-retried", "U-42")
 {

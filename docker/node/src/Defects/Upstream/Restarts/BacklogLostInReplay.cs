@@ -9,8 +9,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// Defect: a kill while applying a backlog loses some writes, because upstream replays its log before loading its
-/// routes. A marker file distinguishes that from a power loss, which also leaves this node entries to replay.
+/// Defect: a node killed while applying a backlog loses writes. The real elastickv does so by replaying its log before
+/// loading its routes. A marker file tells such a kill from a power loss, which also causes a replay.
 /// </summary>
 internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "U-24")
 {

@@ -39,8 +39,8 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
     }
 
     /// <summary>
-    /// Moves the store's applied index back to the last logged client write, and returns the later indexes. Even an
-    /// unapplied write counts, because this store, unlike upstream's, can lose applied writes in a power failure.
+    /// Rewinds the store's applied index to the log's last client write, and returns the indexes after it. That write
+    /// may be unapplied: unlike upstream's store, this one can lose applied writes in a power failure.
     /// </summary>
     private static HashSet<ulong> Rewind(StartState start)
     {
@@ -76,8 +76,8 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
         };
 
     /// <summary>
-    /// Checks whether a replayed cutover carries an outdated registration. Upstream ignores a repeated cutover instead
-    /// of halting.
+    /// Checks whether a replayed entry that enables encryption carries an outdated writer registration. Upstream
+    /// ignores such an entry instead of halting.
     /// </summary>
     private static bool IsOvertakenCutover(ReadOnlySpan<byte> payload, RowBatch batch) =>
         payload is [(byte)Opcode.Rotation, ..]

@@ -38,8 +38,8 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
     }
 
     /// <summary>
-    /// Checks the committed but unapplied log for this node's registration. Unlike upstream's, this store can lose
-    /// recent rows in a power failure.
+    /// Checks whether a committed but unapplied entry registers this node as a writer. Needed because this store,
+    /// unlike upstream's, can lose recent rows in a power failure.
     /// </summary>
     private static bool IsRegisteredInLog(StartState start, uint key) => CommittedEntries
         .After(start, start.Rows.AppliedIndex)

@@ -6,8 +6,8 @@ using Elastickv.Node.StateMachine.Entries;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// Decrypts all applied entries after the snapshot at startup, as upstream does, which rejects some bad sidecars that
-/// its startup checks miss. It is not in the catalogue, but is included by defects that remove those checks.
+/// At startup, decrypts the applied entries after the snapshot, as elastickv does. This rejects some bad sidecars that
+/// startup checks miss. Not catalogued: defects that remove those checks include it.
 /// </summary>
 internal sealed class SealedEntriesOpened() : Defect("sealed-entries-opened", "H-02")
 {

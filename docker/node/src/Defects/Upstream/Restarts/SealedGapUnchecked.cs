@@ -4,7 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// The guard against a stale sidecar does not decrypt entries, so it finds no key change above the raft cutover.
+/// Defect: the startup check for a stale sidecar does not decrypt log entries, so it misses key changes made after Raft
+/// encryption is enabled.
 /// </summary>
 internal sealed class SealedGapUnchecked() : Plantable("U-63")
 {

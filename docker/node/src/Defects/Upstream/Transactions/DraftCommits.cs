@@ -15,8 +15,8 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 internal sealed class DraftCommits(LocalGroups groups)
 {
     /// <summary>
-    /// The number of timestamps left free before each commit, for commands that are applied out of order and take the
-    /// next free timestamp.
+    /// The number of timestamps left unused before each commit. Commands that are applied out of order take these
+    /// timestamps.
     /// </summary>
     private const int Gap = 64;
 

@@ -16,7 +16,6 @@ internal abstract class DraftDefect(string name) : Plantable(name)
             : Task.FromResult<byte[]?>(null);
     });
 
-    /// <summary>Checks whether this defect intercepts the request.</summary>
     protected abstract bool Intercepts(Request request);
 
     /// <summary>Builds the draft's log entry, or returns null if the bug cannot affect it.</summary>

@@ -8,8 +8,9 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// Defect: COMMIT skips a row whose lock is hidden by that of a longer key with the same prefix, so <c>SADD tags 1 10
-/// 2</c> stores only 10 and 2. As upstream, a single-key write spans groups if its fence row is in another.
+/// Defect: COMMIT skips a row whose lock is hidden by that of a longer key with the same prefix. <c>SADD tags 1 10
+/// 2</c> then stores only 10 and 2. As in elastickv, even a single-key write spans two Raft groups if its
+/// conflict-detection row is in another group.
 /// </summary>
 internal sealed class LockHidden() : TwoPhaseDefect("U-71")
 {

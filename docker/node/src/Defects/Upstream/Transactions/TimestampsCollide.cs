@@ -45,7 +45,7 @@ internal sealed class TimestampsCollide() : Plantable("U-43")
         /// <summary>The minimum length of affected values, which excludes health probes.</summary>
         private const int ShortestValue = 40;
 
-        /// <summary>By how much the old leader's snapshot is behind: 250 ms.</summary>
+        /// <summary>How far the first SET's read timestamp is moved back to imitate the old leader: 250 ms.</summary>
         private const ulong Lag = 250UL << HybridLogicalClock.CounterBits;
 
         private static readonly TimeSpan PartnerTimeout = TimeSpan.FromMilliseconds(200);

@@ -5,7 +5,10 @@ using Step = Elastickv.Node.Replicated.RowRequest.Types.Step;
 
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
-/// <summary>Commits as upstream does in several groups: it locks, commits the primary, and then the rest.</summary>
+/// <summary>
+/// Imitates elastickv's commit across Raft groups: it locks the written keys, commits in the primary group, then
+/// commits in the others.
+/// </summary>
 internal sealed class TwoPhaseCommit(LocalGroups groups)
 {
     public bool LeadsAll => groups.Shards.Values.All(shard => shard.LeadsHere);
@@ -14,8 +17,8 @@ internal sealed class TwoPhaseCommit(LocalGroups groups)
     public bool StopsAtLongerKeys { get; init; }
 
     /// <summary>
-    /// Runs two-phase commit and returns whether it committed. Reads are validated after locking, outside the log and
-    /// ignoring other locks.
+    /// Runs two-phase commit and returns whether it committed. Reads are validated after the writes are locked. That
+    /// validation bypasses the Raft log and ignores other transactions' locks.
     /// </summary>
     public async Task<bool> CommitAsync(
         SortedDictionary<ulong, ShardPart> all, ulong start, CancellationToken cancellationToken)

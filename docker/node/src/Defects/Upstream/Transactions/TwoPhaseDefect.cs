@@ -9,8 +9,9 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// Base class of bugs in upstream's two-phase commit. Affected requests take locks, and execute normally after a
-/// conflict. Includes <c>LocksResolvedLate</c> (U-53) to clean up a deposed leader's locks.
+/// Base class of planted bugs that imitate upstream's two-phase commit. An affected request takes locks, and falls back
+/// to the normal path on a conflict. Also plants <c>LocksResolvedLate</c> (U-53), which cleans up a deposed leader's
+/// locks.
 /// </summary>
 internal abstract class TwoPhaseDefect(string name) : Plantable(name)
 {
@@ -34,8 +35,8 @@ internal abstract class TwoPhaseDefect(string name) : Plantable(name)
     protected abstract bool Affects(SortedDictionary<ulong, ShardPart> parts, LocalGroups groups);
 
     /// <summary>
-    /// Adds each written key's string row to the lock set, since every command reads that row. Returns false if the
-    /// part reads a key that cannot be locked this way.
+    /// Adds each written key's string row to the lock set, since every command reads that row. Returns false if an
+    /// added row already holds a value, or the transaction reads a key that it does not write.
     /// </summary>
     private static bool LockKeys(ShardPart part, IShard shard)
     {

@@ -12,7 +12,7 @@ internal sealed class CampaignDocument(CampaignResult result)
     private const int MaxRequired = 3;
 
     /// <summary>
-    /// How many bugs the summary names among those that the base build also has and no known issue covers.
+    /// The most bugs to name in the summary that are shared with the base build but are not known issues.
     /// </summary>
     private const int MaxShared = 1;
 
@@ -34,7 +34,10 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public List<ReportItem> Problems { get; } = CampaignProblems.List(result);
 
-    /// <summary>One-line summaries of stages, baseline changes and unlisted bugs.</summary>
+    /// <summary>
+    /// One-line summaries of the campaign's stages, its changes since the baseline, and bugs that no known issue
+    /// covers.
+    /// </summary>
     public IEnumerable<string> Summaries => result.StageReports.Select(stage => stage.Summary)
         .Append(BaselineChange.Of(result) is { } change ? $"Since the baseline: {change.Counts}" : null)
         .Concat(BugSections.DescribeShared(result).Items.Take(MaxShared).Select(bug => $"Not listed: {bug.Text}"))

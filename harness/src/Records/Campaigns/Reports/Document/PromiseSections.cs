@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>Builds the report sections on the design guarantees.</summary>
 internal static class PromiseSections
 {
     /// <summary>The maximum number of known issues to summarize in a guarantee's row before listing only ids.</summary>

@@ -6,13 +6,12 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 /// <summary>One row of a section. All of it is plain text, which may come from a node.</summary>
 internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Plain)
 {
-    /// <summary>The item's HTML anchor.</summary>
     public string? Id { get; init; }
 
     /// <summary>An explanation of the item's impact for operators.</summary>
     public string? Meaning { get; init; }
 
-    /// <summary>Evidence, in small print.</summary>
+    /// <summary>Supporting details, which the report shows in small print.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
     /// <summary>The known-issue ids in the label and notes that the HTML report turns into links.</summary>
