@@ -83,7 +83,7 @@ public sealed record Finding(string Kind, string Message)
     internal bool IsDeviation { get; init; }
 
     /// <summary>
-    /// The text that the <c>check</c> command prints. It may be clearer than the message, which known issues match.
+    /// The wording that the <c>check</c> command prints. Known issues are matched against the message instead.
     /// </summary>
     internal string Text { get => field ?? Message; init; }
 

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>An observation from a lifecycle test that appears on only one of the two compared builds.</summary>
+/// <summary>
+/// A violation of the candidate build, or a difference from the base build, after a sequence of steps.
+/// </summary>
 /// <param name="Field">One of <see cref="LifeOutcome.Fields"/>.</param>
 /// <param name="IsAdded">Whether it is the candidate that has the fact.</param>
 internal sealed partial record LifeChange(LifeTrial Trial, string Field, string Fact, bool IsAdded)
@@ -105,7 +107,7 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             .DefaultIfEmpty(IsViolation ? "none" : "(absent)"));
 
     /// <summary>
-    /// Returns a <c>repro</c> file whose last step expects the base build's outcome, or the absence of this violation.
+    /// Returns a <c>repro</c> file. Its last step expects no such violation or, for a difference, the base's result.
     /// </summary>
     private string FormatFile()
     {

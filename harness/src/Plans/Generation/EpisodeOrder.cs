@@ -49,7 +49,7 @@ internal static class EpisodeOrder
 
     /// <summary>
     /// Chooses the next group of faults to run between rollout steps, or -1 to run a step. The group <c>bound</c> must
-    /// directly follow the previous step, so it runs even if the next step is due.
+    /// precede the next step, so it runs even if the next step is due.
     /// </summary>
     private static int Choose(int bound, int free, bool isDue)
     {

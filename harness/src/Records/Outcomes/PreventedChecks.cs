@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// Identifies the checks that accepted bugs made inconclusive. An outage explains why expected events did not happen.
-/// Failed requests explain only why clients were not served. No bug excuses unreadable evidence, checker limits or
-/// suite errors.
+/// Finds the checks that have no result because of an accepted bug. An outage explains why expected events did not
+/// happen. Failed requests explain only why clients were not served. No bug excuses unreadable evidence, checker limits
+/// or suite errors.
 /// </summary>
 /// <param name="causes">The bugs that are proven to have shown in the run.</param>
 internal sealed class PreventedChecks(IEnumerable<Cause> causes)
