@@ -39,7 +39,7 @@ public sealed partial class ClusterShapeTests : IDisposable
             .IsBadInput("unknown scheme");
 
     [Test]
-    public async Task A_run_with_a_key_service_stores_no_token_and_is_judged_without_the_service(
+    public async Task A_run_keeps_its_token_in_one_file_and_is_judged_without_the_service(
         [Values] KeyServiceKind kind)
     {
         LocalKeyService.Require(kind);
@@ -62,7 +62,7 @@ public sealed partial class ClusterShapeTests : IDisposable
         Assert.That(
             Directory.GetFiles(stored, "*", SearchOption.AllDirectories)
                 .Where(file => File.ReadAllBytes(file).AsSpan().IndexOf(token) >= 0),
-            Is.Empty);
+            Is.EqualTo([Path.Combine(stored, KeyServiceHost.TokenFile)]));
         Assert.That((await CommandLineRun.OfAsync("judge", stored)).Code, Is.Zero);
     }
 
