@@ -58,7 +58,7 @@ public sealed record NodeDownExplanation : IssueExplanation
                 continue;
             var logged = evidence.TimeOf(node.FirstReport);
             var isTriggered =
-                windows.Exists(window => window.Covers(stop.Node, node.Time) || window.Covers(stop.Node, logged));
+                windows.Exists(window => window.Covers(stop.Node, node.EndedAt) || window.Covers(stop.Node, logged));
             if (isOwn && !isTriggered)
                 context.Decline($"{stop.Node} stopped with its error, but without its trigger");
             else if (isOwn && FitsDisk(context, node))

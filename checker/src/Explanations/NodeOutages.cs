@@ -52,8 +52,9 @@ internal sealed class NodeOutages
     /// <param name="isExpected">Whether the explanation names its error.</param>
     public bool TryContinue(Finding stop, bool isExpected)
     {
+        var ended = stop.Time is null ? stop.Time : new StoppedNode(_evidence, stop).EndedAt;
         var continues = _outages.Select(outage => outage.Down).Any(down => down.Concerns(stop.Node)
-            && (isExpected ? stop.Time - ReplayTime <= down.Until : stop.Time <= down.Until && IsKnownRefusal(down)));
+            && (isExpected ? ended - ReplayTime <= down.Until : stop.Time <= down.Until && IsKnownRefusal(down)));
         if (continues)
             Begin(stop);
         return continues;

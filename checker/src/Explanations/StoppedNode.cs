@@ -16,6 +16,11 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
 
     public long Time => evidence.TimeOf(stop);
 
+    /// <summary>When the process ended, which may be long before its exit was recorded.</summary>
+    public long EndedAt => Events.Find(entry => entry.Time == Time)?.Data is NodeExited { SecondsAgo: > 0 } exit
+        ? Math.Max(LastStart, Time - (exit.SecondsAgo * 1_000_000_000L))
+        : Time;
+
     public List<RunEvent> Events => field ??= [.. evidence.Run.Timeline.Where(entry => entry.Nodes.Contains(Node))];
 
     /// <summary>The error text that the node printed, or else the finding's message.</summary>

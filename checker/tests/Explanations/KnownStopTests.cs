@@ -38,6 +38,13 @@ public sealed class KnownStopTests
         return Check(StopProof.SnapshotAboveCommit, disk.Image, Refused().Start(10.5, "n1"));
     }
 
+    [TestCase(0, ExpectedResult = "new")]
+    [TestCase(4, ExpectedResult = "new")]
+    [TestCase(9, ExpectedResult = "known")]
+    public string An_exit_counts_from_when_the_process_ended(int secondsAgo) => new RunSketch().Start(10, "n1")
+        .Event(20, RunEventKind.NodeExit, ExitReason.Itself, "n1", new NodeExited(1, Error) { SecondsAgo = secondsAgo })
+        .Start(21, "n1").Explain(Stop).Labels();
+
     /// <summary>The history has no such request, and the log's last timestamp is long before the panic.</summary>
     [TestCase("adapter.(*RedisServer).scan", ExpectedResult = "known")]
     [TestCase("adapter.(*GRPCServer).RawScanAt.func1", ExpectedResult = "known")]

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
@@ -18,6 +19,13 @@ public sealed record NodeExited(int? ExitCode, string? Message) : EventData
 
     /// <summary>The node's last output lines, such as a panic and its stack. Empty in version 1 timelines.</summary>
     public ImmutableArray<string> Output { get; init; } = [];
+
+    /// <summary>
+    /// The whole seconds between the exit and its event, which waits while the supervisor is busy with the node.
+    /// </summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal int SecondsAgo { get; init; }
 
     public override string Describe() =>
         ExitCode is null ? $"halted, alive with closed ports: {Message}" : $"exit {ExitCode}: {Message}";

@@ -151,7 +151,8 @@ internal sealed class ContainerExecution
         var (code, withHost) = await WaitForExitAsync();
         logEnd.CancelAfter(LogLimit);
         await log;
-        return new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost, Output = _log.Output.Lines };
+        return new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost, Output = _log.Output.Lines }
+            .StampIfUnrequested();
     }
 
     /// <summary>

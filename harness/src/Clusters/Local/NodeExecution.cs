@@ -123,6 +123,6 @@ internal sealed class NodeExecution
     private async Task<NodeExit> WatchAsync()
     {
         var code = await _process.Exited;
-        return new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines };
+        return new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines }.StampIfUnrequested();
     }
 }

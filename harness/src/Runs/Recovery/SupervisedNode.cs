@@ -59,7 +59,8 @@ internal sealed class SupervisedNode(INode node)
         isExpected |= PointRecovery.IsKill(node, exit);
         var reason = isExpected ? ExitReason.Excused : exit.WithHost ? ExitReason.Host : ExitReason.Itself;
         NeedsCapture = reason == ExitReason.Itself;
-        var exited = new NodeExited(exit.ExitCode, exit.LastLine) { Output = exit.Output };
+        var late = exit.EndedAt is { } ended ? (int)TimeProvider.System.GetElapsedTime(ended).TotalSeconds : 0;
+        var exited = new NodeExited(exit.ExitCode, exit.LastLine) { Output = exit.Output, SecondsAgo = late };
         timeline.RecordData(RunEventKind.NodeExit, reason, [node.Id], exited);
         return exit;
     }
