@@ -57,6 +57,7 @@ internal sealed class LifeBugsTests
     [TestCase($"{Sealed}, old sidecar @1, write", "cleartext-in-store")]
     [TestCase($"{Sealed}, restart, write, old sidecar @3, write", "storage-nonce-reused")]
     [TestCase("pair, bootstrap, enable-storage, replace", "storage-nonce-reused")]
+    [TestCase("pair, bootstrap, enable-raft, join, lead", "peer-stops: raft envelope: integrity check failed")]
     [TestCase("lone, bootstrap, restart", "stops: another error")]
     public void A_bug_covers_only_its_own_violations(string life, string violation) =>
         Assert.That(LifeBugs.Find(Shipped, Life.Parse(life), violation), Is.Null);

@@ -35,6 +35,13 @@ internal sealed class ShippedDataIssuesTests
     }
 
     [Test]
+    public void A_failed_call_triggers_even_an_avoided_bug_since_load_can_cause_it() => Assert.That(
+        from rule in KnownIssueFile.ReadShipped().Where(one => one.Avoid is not null).SelectMany(one => one.Explanations)
+        where rule.Triggers.Any(trigger => trigger is { Event: TriggerEvent.FailedStep, Error: null })
+        select rule.EvenIfAvoided,
+        Is.Not.Empty.And.All.True);
+
+    [Test]
     public void No_table_name_begins_with_that_of_a_group([Range(1, ShardLayout.MaxGroups)] int group)
     {
         var tables = Enumerable.Range(1, ShardLayout.MaxGroups).Select(ShardLayout.Table)
