@@ -14,8 +14,8 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>
-/// Formats Markdown bug reports for a campaign's failures outside its runs: regressed bugs, and replies that differ
-/// between builds.
+/// Formats Markdown bug reports for a campaign's failures outside its runs: regressed bugs, failed lives, and replies
+/// that differ between builds.
 /// </summary>
 internal static class StageExplanations
 {
@@ -25,7 +25,8 @@ internal static class StageExplanations
     {
         var stored = Read(new CampaignFolder(folder, IsResumed: true));
         var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
-        var answers = stored.Twins is { } twins ? new AnswersResult(twins).ListFailures(node: null) : [];
+        var answers = new[] { stored.Lives, stored.Twins }.OfType<TwinReport>()
+            .SelectMany(report => new AnswersResult(report).ListFailures(node: null));
         return
         [
             .. from bug in stored.FixedBugs ?? []
@@ -43,7 +44,8 @@ internal static class StageExplanations
     private static Stored Read(CampaignFolder folder)
     {
         if (!File.Exists(folder.Verdict))
-            return new(FixedBugs.Read(folder.Root), TwinReport.Read(folder.Root));
+            return new(
+                FixedBugs.Read(folder.Root), TwinReport.Read(folder.Root), LivesResult.Read(folder.Root)?.Stored.Twins);
         try
         {
             using var file = File.OpenRead(folder.Verdict);
@@ -55,5 +57,6 @@ internal static class StageExplanations
         }
     }
 
-    private sealed record Stored(ImmutableArray<FixedBug>? FixedBugs = null, TwinReport? Twins = null);
+    private sealed record Stored(
+        ImmutableArray<FixedBug>? FixedBugs = null, TwinReport? Twins = null, TwinReport? Lives = null);
 }

@@ -1,0 +1,24 @@
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Tests;
+
+namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
+
+[TestFixture]
+internal sealed class StageExplanationsTests
+{
+    [Test]
+    public void A_failed_comparison_is_explained_with_its_steps([Values(".", LivesResult.Name)] string stage)
+    {
+        using var folder = new TestFolder();
+        var failure = new TwinDifference("a nonce is used twice", ["delete the sidecar"], "violations", "", "");
+        new TwinReport("base", "candidate", 1) { Differences = [failure] }
+            .Write(Directory.CreateDirectory(folder.At(stage)).FullName);
+
+        var reports = StageExplanations.List(folder.At("."), KnownIssueChoice.Nothing);
+
+        Assert.That(reports.Single(), Does.Contain("a nonce is used twice").And.Contain("delete the sidecar"));
+    }
+}
