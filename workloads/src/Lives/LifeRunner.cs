@@ -70,7 +70,10 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
     private async Task<DecodedDisk> CopyAsync(LifeContext step)
     {
         var images = step.State.Images.ToArray();
-        foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsInUse))
+
+        // The leader comes last. Timers add log entries meanwhile, and the follower's copy must not be ahead.
+        foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsInUse)
+            .OrderBy(one => one.Item == step.Leader))
             images[at] = await LifeFiles.CopyAsync(node.Node, images[at], time, step.Stop);
         var (audit, disk) = step.State.Audit.Add(images);
         step.State = step.State with { Images = [.. images], Audit = audit };
