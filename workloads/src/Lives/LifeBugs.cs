@@ -51,10 +51,11 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
         static IEnumerable<string> ListKinds() => LifeViolations.All.Select(one => one.Kind);
     }
 
-    public IEnumerable<(KnownIssue Issue, Life Life)> ListShortest() =>
-        from issue in Closed.Concat(Open)
-        from text in issue.Lives.SelectMany(rule => rule.Shortest)
-        select (issue, Life.Parse(text));
+    public static IEnumerable<Life> ListShortest(IEnumerable<KnownIssue> issues) =>
+        issues.SelectMany(issue => issue.Lives).SelectMany(rule => rule.Shortest).Select(Life.Parse);
+
+    public IEnumerable<KnownIssue> ListTriggered(Life life) =>
+        Closed.Concat(Open).Where(issue => issue.Lives.Any(rule => rule.IsTriggeredBy(life.FormatForTriggers())));
 
     /// <summary>
     /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug, and any exit of the

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -9,8 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// Runs short node lifecycle tests within a time budget, comparing their outcomes with the base build's, if any.
 /// </summary>
 /// <remarks>
-/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of the listed bugs come
-/// first, because they show which bugs the candidate fixes. Then <see cref="LifeExplorer"/> hands out lives, each
+/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of fixed bugs come
+/// first, and those of open bugs after tier 0. <see cref="LifeExplorer"/> hands out the other lives, each
 /// <see cref="LifeLane"/> runs them, and <see cref="LifeFindings"/> decides what counts. A life is continued only while
 /// it has no violation and no failing difference, so that a cause is not reported again through its effects.
 /// </remarks>
@@ -48,37 +47,34 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         {
             Proven = Proven,
         };
-        var (explorer, listed) = (new LifeExplorer(empty.Seed), new ConcurrentQueue<List<LifeTrial>>());
+        var explorer = new LifeExplorer(empty.Seed);
         await using var ticker = time.CreateTimer(
-            _ => Print(
-                _steps == 0 ? $"{listed.Count} lives of listed bugs were run" : $"{_steps} steps, now in tier {_tier}"),
-            state: null,
-            ProgressPause,
-            ProgressPause);
-        await ForEachAsync(bugs.ListShortest(), async (one, lane) =>
-        {
-            var trials = new List<LifeTrial>();
-            foreach (var life in one.Life.ListPrefixes())
-                trials.Add(await lane.RunAsync(life, isReplay: false, stop));
-            await findings.DetectFixAsync(one.Issue, trials[^1], lane, stop);
-            listed.Enqueue(trials);
-        });
-        await ForEachAsync(listed, (trials, lane) => CheckAsync(trials, lane, findings, stop), isDue: true);
-        await ForEachAsync(Life.Worlds, (world, lane) => ExtendAsync([Life.Parse(world)], lane));
+            _ => Print($"{_steps} steps, now in tier {_tier}"), state: null, ProgressPause, ProgressPause);
+        await ForEachAsync(LifeBugs.ListShortest(bugs.Closed), RunListedAsync);
+        await ForEachAsync(Life.Worlds.Select(Life.Parse), (start, lane) => ExtendAsync([start], lane));
         while (_tier <= LastTier && !IsOver(findings))
         {
+            if (_tier == 1)
+                await ForEachAsync(LifeBugs.ListShortest(bugs.Open), RunListedAsync);
             await DispatchAsync(TakeBatch, stop);
             _tier += IsOver(findings) ? 0 : 1;
         }
 
         return Summarize(empty, findings, explorer);
 
-        Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run, bool isDue = false)
+        Task ForEachAsync(IEnumerable<Life> lives, Func<Life, LifeLane, Task> run)
         {
-            var left = new Queue<T>(items);
+            var left = new Queue<Life>(lives);
             return DispatchAsync(
-                lane => (isDue || !IsOver(findings)) && left.TryDequeue(out var next) ? () => run(next, lane) : null,
-                stop);
+                lane => !IsOver(findings) && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
+        }
+
+        async Task RunListedAsync(Life whole, LifeLane lane)
+        {
+            var trials = new List<LifeTrial>();
+            foreach (var life in whole.ListPrefixes())
+                trials.Add(await lane.RunAsync(life, isReplay: false, stop));
+            await CheckAsync(trials, lane, findings, stop);
         }
 
         Func<Task>? TakeBatch(LifeLane lane)

@@ -26,10 +26,13 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     private readonly ConcurrentDictionary<string, Life> _known = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Life> _unlisted = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Life> _varying = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _tried = new(StringComparer.Ordinal);
     private readonly AsyncLock _confirming = new();
     private LifeBugs _bugs = bugs;
 
+    /// <summary>The causes, shortest first. A bug that still shows in some life is not reported as fixed.</summary>
     public IEnumerable<TwinDifference> Differences => _found.Values
+        .Where(one => one.Fixes is not { } id || !_found.ContainsKey(id))
         .OrderBy(one => one.Requests.Length).ThenBy(one => one.Cause, StringComparer.Ordinal);
 
     /// <summary>
@@ -57,30 +60,14 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
             ? [] : [$"known bugs seen: {string.Join(", ", _known.Keys.Order(StringComparer.Ordinal))}"]);
 
     /// <summary>
-    /// Records a bug as fixed if its shortest test always reproduces it on the base build and never on the candidate.
-    /// </summary>
-    public async Task DetectFixAsync(KnownIssue issue, LifeTrial trial, LifeLane lane, CancellationToken stop)
-    {
-        for (var count = 0; count < Replays && IsFixed() && !_bugs.Gone.Contains(issue); count++)
-            trial = await lane.RunAsync(trial.Life, isReplay: true, stop);
-        if (!IsFixed())
-            return;
-        ImmutableInterlocked.Update(ref _bugs, old => old with { Gone = old.Gone.Add(issue) });
-        var shown = new LifeChange(trial, LifeOutcome.Violations, Find(trial.Base)!, IsAdded: false).Describe();
-        _found.TryAdd($"fixes {issue.Id}", shown with { Fixes = issue.Id, Wrong = null });
-
-        bool IsFixed() => Find(trial.Base) is not null && Find(trial.Candidate) is null;
-
-        string? Find(LifeOutcome? side) => side?[LifeOutcome.Violations]
-            .FirstOrDefault(violation => LifeBugs.Find([issue], trial.Life, violation) is not null);
-    }
-
-    /// <summary>
     /// Checks the results of a lifecycle test's steps, replaying suspicious ones. Returns the results of the steps from
     /// which the test may be extended.
     /// </summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
+        foreach (var trial in trials.Where(trial => trial.Base is not null && $"{trial.Base}" != $"{trial.Candidate}"))
+            await DetectFixesAsync(trial.Life, lane, stop);
+
         // A violation says more than the difference that led to it, so violations come first.
         foreach (var list in (Func<LifeTrial, IEnumerable<LifeChange>>[])[ListViolations, ListDifferences])
         {
@@ -99,6 +86,37 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
 
     private static void KeepShortest(ConcurrentDictionary<string, Life> lives, string key, Life life) =>
         lives.AddOrUpdate(key, (_, found) => found, (_, old, found) => found.Depth < old.Depth ? found : old, life);
+
+    /// <summary>Tests whether the candidate fixes a listed bug that this life triggers, once for each bug.</summary>
+    private async Task DetectFixesAsync(Life life, LifeLane lane, CancellationToken stop)
+    {
+        using var turn = await _confirming.TakeAsync(stop);
+        foreach (var issue in _bugs.ListTriggered(life).Where(issue => _tried.Add(issue.Id)))
+        {
+            foreach (var shortest in LifeBugs.ListShortest([issue]))
+                await DetectFixAsync(issue, shortest, lane, stop);
+        }
+    }
+
+    /// <summary>
+    /// Records a bug as fixed if its shortest test always reproduces it on the base build and never on the candidate.
+    /// </summary>
+    private async Task DetectFixAsync(KnownIssue issue, Life life, LifeLane lane, CancellationToken stop)
+    {
+        var trial = await lane.RunAsync(life, isReplay: false, stop);
+        for (var count = 0; count < Replays && IsFixed() && !_bugs.Gone.Contains(issue); count++)
+            trial = await lane.RunAsync(life, isReplay: true, stop);
+        if (!IsFixed())
+            return;
+        ImmutableInterlocked.Update(ref _bugs, old => old with { Gone = old.Gone.Add(issue) });
+        var shown = new LifeChange(trial, LifeOutcome.Violations, Find(trial.Base)!, IsAdded: false).Describe();
+        _found.TryAdd($"fixes {issue.Id}", shown with { Fixes = issue.Id, Wrong = null });
+
+        bool IsFixed() => Find(trial.Base) is not null && Find(trial.Candidate) is null;
+
+        string? Find(LifeOutcome? side) => side?[LifeOutcome.Violations]
+            .FirstOrDefault(violation => LifeBugs.Find([issue], life, violation) is not null);
+    }
 
     private IEnumerable<LifeChange> ListDifferences(LifeTrial trial) =>
         _bugs.IsOutcomeOfFix(trial) ? [] : LifeChange.ListDifferences(trial);

@@ -121,12 +121,12 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
-    public async Task A_fix_of_U_06_may_not_switch_off_its_guard([Values] bool isCareful)
+    public async Task A_fix_of_U_06_may_not_switch_off_its_guard([Values] bool isCareful, [Values] bool isRecorded)
     {
         var old = When(life => life.Has("delete store+log") || IsTrigger(life), LifeOutcome.Status, NoRow);
         var careful = When(life => life.Has("delete store+log"), LifeOutcome.Status, NoRow);
 
-        var report = await CompareAsync(old, isCareful ? careful : Correct, closed: "U-06");
+        var report = await CompareAsync(old, isCareful ? careful : Correct, listed: "U-06", isRecorded: isRecorded);
 
         string[] labels = isCareful ? ["fixes U-06"] : ["fixes U-06", "failed"];
         Assert.That(report.Differences.Select(report.Label), Is.EquivalentTo(labels));
@@ -142,23 +142,25 @@ internal sealed class LifeComparisonTests
             When(life => life.Has("join") || life.Has("replace"), LifeOutcome.Violations, LifeViolations.ClearStore);
         var partial = When(life => life.Has("replace") && life.Stage == "BSR", LifeOutcome.Violations, left);
 
-        var report = await CompareAsync(old, partial, closed: "U-18");
+        var report = await CompareAsync(old, partial, listed: "U-18");
 
         Assert.That(report.Differences.Where(report.Fails).Select(report.Label), Is.EqualTo([label]));
+        Assert.That(report.Differences.Select(report.Label), Has.One.Contains("U-18"));
     }
 
     private static Build When(Func<Life, bool> applies, string name, string fact) =>
         (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
 
     private static async Task<TwinReport> CompareAsync(
-        Build? old, Build now, string approved = "", string? closed = null)
+        Build? old, Build now, string approved = "", string? listed = null, bool isRecorded = true)
     {
         await using var lane = new LifeLane(old is null ? null : new FakeRunner(old), new FakeRunner(now));
-        var bugs = new LifeBugs([], [.. KnownIssueFile.ShippedIssues.Where(issue => issue.Id == closed)]);
+        var issues = KnownIssueFile.ShippedIssues.Where(issue => issue.Id == listed).ToList();
+        var bugs = isRecorded ? new LifeBugs([], issues) : new LifeBugs(issues, []);
         var comparison = new LifeComparison([lane], bugs, TimeProvider.System)
         {
             Budget = TimeSpan.FromHours(1),
-            LastTier = 0,
+            LastTier = isRecorded ? 0 : 1,
             NeedsFirstTier = true,
             Approved = new("approved.txt", approved),
         };
