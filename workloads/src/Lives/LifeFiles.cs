@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 
@@ -30,7 +31,9 @@ internal static class LifeFiles
         await node.PauseAsync(stop);
         try
         {
-            var image = node is ProcessNode local ? local.ReadInPlace() : await node.CaptureAsync(Label, stop);
+            var image = node is DockerNode container
+                ? await container.CaptureVolumesAsync(Label, stop)
+                : ((ProcessNode)node).ReadInPlace();
             var copy = earlier with { Files = [.. image.Files.Where(IsKept).Select(file => Load(file, earlier))] };
             if (image.Label == Label)
                 await node.DiscardCaptureAsync(Label, stop);

@@ -19,6 +19,7 @@ internal sealed class LifeNode(INode node, TimeProvider time)
     private static readonly SemaphoreSlim Starting = new(Environment.ProcessorCount);
 
     private bool _hasAnswered;
+    private StartChange _flags = new();
 
     public INode Node => node;
 
@@ -61,7 +62,10 @@ internal sealed class LifeNode(INode node, TimeProvider time)
         try
         {
             await (image.Files is [] ? node.WipeAsync(stop) : node.RestoreAsync(image, stop));
-            await node.ChangeStartAsync(change with { IgnoresEarlier = true }, stop);
+
+            // With Docker, changing the flags creates a new container.
+            if (change != _flags)
+                await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
             await node.StartAsync(precedesLeader ? HeadStart : StartTimeout, stop);
             (Id, IsInUse) = (change.Id ?? node.Id, true);
         }

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
@@ -11,16 +12,18 @@ namespace Elastickv.Jepsen.Cli.Tests.Twins;
 [Category("Slow")]
 internal sealed class LiveLifeTests
 {
-    public static LifeRunner CreateRunner(string folder, string? defect = null) => LifeSession.CreateRunner(
-        Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null),
-        RandomPlans.Defaults with { Defect = defect },
-        folder);
+    public static LifeRunner CreateRunner(string folder, string? defect = null, Driver driver = Driver.Process) =>
+        LifeSession.CreateRunner(
+            Subjects.Name(driver, BuiltPrograms.Node, null, commit: null),
+            RandomPlans.Defaults with { Defect = defect },
+            folder);
 
     [Test]
-    public async Task A_life_branches_from_stored_folders()
+    public async Task A_life_branches_from_stored_folders([Values(Driver.Process, Driver.Docker)] Driver driver)
     {
+        using var engine = driver == Driver.Docker ? await RealEngine.ConnectAsync() : null;
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = CreateRunner(disks.Path);
+        await using var runner = CreateRunner(disks.Path, driver: driver);
         var trunk = Life.Parse("lone, bootstrap, enable-storage, write");
 
         var refused = await runner.RunAsync(trunk.Then("restart wrong-kek"), isReplay: false, CancellationToken.None);
@@ -32,12 +35,13 @@ internal sealed class LiveLifeTests
         Assert.That(refused[LifeOutcome.Violations].Concat(restarted[LifeOutcome.Violations]), Is.Empty);
     }
 
-    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store")]
-    [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store @2")]
-    public async Task The_reference_node_refuses_a_rollback_that_only_its_log_shows(string life)
+    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store", null)]
+    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store", "U-12,U-16")]
+    [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store @2", null)]
+    public async Task The_reference_node_refuses_a_rollback_that_only_its_log_shows(string life, string? defect)
     {
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = CreateRunner(disks.Path);
+        await using var runner = CreateRunner(disks.Path, defect);
 
         var outcome = await runner.RunAsync(Life.Parse(life), isReplay: true, CancellationToken.None);
 

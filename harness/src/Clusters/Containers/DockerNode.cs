@@ -191,7 +191,8 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         using var turn = await _changeLock.TakeAsync(cancellationToken);
         using var archive = ImageArchive.Of(image, _parts.Owner);
         await _engine.Containers.WriteArchiveAsync(_container, "/", archive.Finish(), cancellationToken);
-        await _parts.Toolbox.TryAsync(DigHoles, cancellationToken, $"{_parts.Owner}");
+        if (image.Files.Any(file => file.Length > 1 << 20))
+            await _parts.Toolbox.TryAsync(DigHoles, cancellationToken, $"{_parts.Owner}");
         _isWiped = false;
         _sidecar.Invalidate();
         await FlushAsync();
@@ -297,6 +298,14 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
                 unseen.Add($"files that {Id} wrote outside its volumes: {added}");
         });
         return FolderImage.Read(Id, label, copy) with { Unseen = [.. unseen] };
+    }
+
+    /// <summary>Captures only the volumes, which needs no helper container for deleted files.</summary>
+    internal async Task<DiskImage> CaptureVolumesAsync(string label, CancellationToken stop)
+    {
+        var copy = Path.Combine(_runDirectory, "captures", label, Id);
+        await CaptureFolder.FillAsync(copy, () => DiskCopy.TakeAsync(_engine, _parts.Toolbox.Id, Id, copy, stop));
+        return FolderImage.Read(Id, label, copy);
     }
 
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)

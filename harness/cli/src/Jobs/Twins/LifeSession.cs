@@ -36,8 +36,7 @@ internal static class LifeSession
         using var disks = TemporaryFolder.Create("lives");
 
         // Nodes spend much of a life waiting for their timers, so there are more lanes than cores.
-        var hasContainers = request.Node.Driver == RunSubject.DockerDriver;
-        var most = hasContainers ? MaxContainerLanes : MaxLanes;
+        var most = request.Node.Driver == RunSubject.DockerDriver ? MaxContainerLanes : MaxLanes;
         var lanes = Enumerable.Range(1, Math.Min(most, 2 * Environment.ProcessorCount)).Select(lane => new LifeLane(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
@@ -48,8 +47,7 @@ internal static class LifeSession
         {
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
-            // A container takes seconds to start, so tier 0 may not fit even in the overtime.
-            NeedsFirstTier = !hasContainers && request.Duration >= TwinRequest.MinFullDuration,
+            NeedsFirstTier = request.Duration >= TwinRequest.MinFullDuration,
             Approved = request.Approved,
             Progress = print,
             Proven = request.Proven,
