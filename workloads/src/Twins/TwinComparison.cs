@@ -70,6 +70,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     public Action<string> Progress { get; init; } = _ => { };
 
+    /// <summary>Other work to do after the core sections. Its time does not count towards the duration.</summary>
+    public Func<Task> AfterCore { get; init; } = () => Task.CompletedTask;
+
     /// <summary>Sends every request in the tables to both builds, then repeats requests until the time is up.</summary>
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
@@ -113,6 +116,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var core = schedule.ListCore();
         await SendAloneAsync(core, stop);
         await DiscardSlowedAsync(core);
+        var paused = time.GetTimestamp();
+        await AfterCore();
+        _began += time.GetTimestamp() - paused;
         var more = schedule.DrawSections(SectionTier.More, SendsAll ? SectionTier.Nightly : SectionTier.More);
         if (!await SendTogetherAsync("sequences of further sections", more, _deadline, stop))
             _doubts.Add(Starved);

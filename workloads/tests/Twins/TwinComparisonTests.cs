@@ -46,6 +46,28 @@ internal sealed class TwinComparisonTests
     }
 
     [Test]
+    public async Task A_wrong_core_answer_is_announced_before_other_work_which_takes_none_of_the_time()
+    {
+        var (reader, time, events) = (new TableReader(), new FakeTimeProvider(), new List<string>());
+        reader.Add("table", $"{Table}\nsection more/late\nfirst SCARD ${{ns}}", isShipped: true);
+        var pair = new TwinPair(new SetStore(), new SetStore { KeepsMembers = true }, time);
+        var comparison = new TwinComparison(pair, reader.Tables, time)
+        {
+            Judge = new() { Fails = _ => true, Proven = _ => events.Add("proven") },
+            AfterCore = () => Task.Run(() =>
+            {
+                events.Add("other work");
+                time.Advance(TimeSpan.FromHours(1));
+            }),
+        };
+
+        var report = await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);
+
+        Assert.That(events, Is.EqualTo(["proven", "other work"]));
+        Assert.That(report.Doubts, Has.None.Contains("time ran out"));
+    }
+
+    [Test]
     public async Task A_fix_is_reported_and_fails_only_if_no_change_is_allowed()
     {
         var report = await CompareAsync(new SetStore { KeepsMembers = true }, new SetStore());

@@ -69,7 +69,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether only node lifecycle tests run, which need no base build.</summary>
     public bool IsLivesOnly { get; init; }
 
-    /// <summary>The time budget for node lifecycle tests, which precede the requests; zero for none.</summary>
+    /// <summary>The time budget for node lifecycle tests, in addition to that of the requests; zero for none.</summary>
     public TimeSpan LivesDuration => IsLivesOnly ? Duration
         : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
         : TimeSpan.Zero;

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -72,17 +73,17 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     {
         var file = TwinSetup.GetResponseCachePath(request);
         var stored = file is null ? null : StoredAnswers.Read(file);
-        var lives = request.LivesDuration > TimeSpan.Zero
+        var report = request.IsLivesOnly
             ? await LifeSession.RunAsync(request, empty, stored, Print, stop)
-            : empty;
-        var report = request.IsLivesOnly ? lives : (await CompareAnswersAsync(empty, stored, stop)).Merge(lives);
+            : await CompareAnswersAsync(empty, stored, stop);
         if (stored?.TryWrite(file!) == false)
             Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
         return report;
     }
 
     /// <summary>
-    /// Compares the data and admin protocols concurrently, since admin clusters mostly wait for starts and elections.
+    /// Sends the core sections, which take seconds, and then runs the lives. The other data requests and the admin
+    /// calls follow concurrently, since admin clusters mostly wait for starts and elections.
     /// </summary>
     private async Task<TwinReport> CompareAnswersAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
     {
@@ -91,10 +92,14 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             request.Base ?? request.Node, TwinSetup.AdmitClients(request.BaselineSettings), Path.Combine(disks, "a"));
         await using var candidate =
             new RoutedTwin(request.Node, TwinSetup.AdmitClients(request.Settings), Path.Combine(disks, "b"));
-        var clusters = await Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
+        var opening = Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
+        if (await ExplainFailedSetupAsync(opening, empty, stored, stop) is { } failed)
+            return failed;
+        var clusters = await opening;
         var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
             .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
         var pair = new TwinPair(baseline, candidate, time) { Stored = stored };
+        var (lives, admin) = (empty, Task.FromResult(empty));
         var comparison = new TwinComparison(pair, [.. byLack[false]], time)
         {
             Avoided = request.Settings.Avoid
@@ -109,14 +114,39 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Judge = judge,
             Added = _added,
             Progress = Print,
+            AfterCore = async () =>
+            {
+                if (request.LivesDuration > TimeSpan.Zero)
+                    lives = await LifeSession.RunAsync(request, empty, stored, Print, stop);
+                admin = CompareAdminAsync(empty, stored, stop);
+            },
         };
-        var parts = await Task.WhenAll(
-            comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, pair.Stored, stop));
-        return parts[0].Merge(parts[1]).Merge(empty with
+
+        // Even after a failure, the admin comparison must remove its clusters.
+        var data = comparison.RunAsync(empty, request.Duration, stop);
+        await ((Task)data).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var parts = await Task.WhenAll(data, admin);
+        return parts[0].Merge(parts[1]).Merge(lives).Merge(empty with
         {
             NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
             Notes = [.. _added.Describe()],
         });
+    }
+
+    /// <summary>
+    /// If a cluster cannot be started or encrypted, runs the lives to find the step that broke. Returns their report
+    /// if they prove a failure, and otherwise null.
+    /// </summary>
+    private async Task<TwinReport?> ExplainFailedSetupAsync(
+        Task opening, TwinReport empty, StoredAnswers? stored, CancellationToken stop)
+    {
+        await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (opening.Exception?.InnerException is not ClusterException failure || request.LivesDuration == TimeSpan.Zero)
+            return null;
+        var lives = await LifeSession.RunAsync(request, empty, stored, Print, stop);
+        return lives.Differences.Any(lives.Fails)
+            ? lives with { Doubts = lives.Doubts.Add(ErrorLine.Of(failure.Message)) }
+            : null;
     }
 
     private async Task<TwinReport> CompareAdminAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
