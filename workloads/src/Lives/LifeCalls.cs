@@ -29,7 +29,7 @@ internal sealed class LifeCalls(LifeContext step)
             "write" or "wait" => Task.CompletedTask,
             "stop-follower" => step.Subject.Node.KillAsync(step.Stop),
             "lead" => members.LeadAsync(),
-            "join" => members.ReplaceAsync("n3"),
+            "join" => members.ReplaceAsync(row.Has("colliding") ? CollidingIds.Find(step.Leader.Id) : "n3"),
             "replace" => members.ReplaceAsync(null),
             "snapshot" => SnapshotAsync(),
             "rewrite" => RewriteAsync(),

@@ -62,10 +62,10 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
 
     /// <summary>
     /// Checks whether a data key's writer registrations are stable enough to compare. Steps wait only for keys in use;
-    /// other keys' registrations may race with a fault, a startup rotation or a lagging follower.
+    /// other keys' registrations may race with a fault, a restart or a lagging follower.
     /// </summary>
     private bool IsSettled(uint key) =>
-        (step.Life.Fault is null && !step.Life.Has("restart rotating") && !step.Life.Has("stop-follower"))
+        (step.Life is { Fault: null, LastStart.Stage: "" } && !step.Life.Has("stop-follower"))
         || (disk.Sidecar is { } own && ((key == own.ActiveStorage && own.StorageEnvelopeActive)
             || (key == own.ActiveRaft && own.RaftCutover != 0)));
 
@@ -93,8 +93,10 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
     private async Task AddAsync<T>(string name, Task<T> call, Func<T, string[]> describe)
     {
         var answer = await LifeContext.AnswerAsync(call);
-        var facts = answer == LifeOutcome.Accepted ? describe(await call) : [answer];
-        _outcome.Add(LifeOutcome.Queries, facts.Select(fact => $"{name}: {fact}"));
+        if (answer == LifeOutcome.Accepted)
+            _outcome.Add(LifeOutcome.Report, describe(await call).Select(fact => $"{name}: {fact}"));
+        else
+            _outcome.Add(LifeOutcome.Queries, $"{name}: {answer}");
     }
 
     private IEnumerable<string> DescribeKeys(IDictionary<uint, ByteString> keys, uint storage, uint raft) => keys

@@ -65,6 +65,7 @@ internal static class LifeOffers
         var since = ListChanges(life, life.ListPrefixes().Find(one => one.Stage == life.Stage)!.Depth);
         return life.IsWritten && (since is [] || life.IsFollowerDown
             || next.Step.Name is "retire-storage" or "restart next-kek"
+            || (next.Step.Name, life.Step.Name, since.Count) is ("replace", "restart", 1)
             || (life.World == Life.Lone && since.Count == 1));
     }
 
@@ -131,7 +132,8 @@ internal static class LifeOffers
         { Name: "restart raised" } => $"{life.IsWritten}",
         { Verb: "retire-storage" or "retire-raft" } => $"{life.Has("rewrite")} {life.Has("snapshot")}",
 
-        // After a restart, a call carries an epoch other than 0.
+        // After a restart, a call carries an epoch other than 0, and so does a member's row in the registry.
+        { Name: "replace" } => $"{life.LastStart.Stage is ""}",
         { ChangesKeys: true } when life.World == Life.Lone && tier == 0 => $"{life.LastStart.Stage is ""}",
         _ => "",
     };

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class LifeOutcome
 {
     public const string Status = "status", Peer = "peer", Stuck = "stuck", Violations = "violations";
-    public const string Answer = "reply", Writes = "writes", Reads = "reads", Queries = "queries";
+    public const string Answer = "reply", Writes = "writes", Reads = "reads", Queries = "queries", Report = "report";
     public const string Keys = "sidecar", Registry = "registry", Rows = "rows", Entries = "log", Header = "snapshot";
     public const string Runs = "runs", Exits = "exits: ", Accepted = "accepted", Unimplemented = "Unimplemented";
 
@@ -16,7 +16,9 @@ internal sealed class LifeOutcome
 
     /// <summary>The fields in the order in which differences are reported.</summary>
     public static ImmutableArray<string> Fields { get; } =
-        [Violations, Status, Peer, Stuck, Answer, Keys, Registry, Rows, Entries, Header, Writes, Reads, Queries];
+    [
+        Violations, Status, Peer, Stuck, Answer, Keys, Registry, Rows, Entries, Header, Report, Writes, Reads, Queries,
+    ];
 
     /// <summary>The signature of the node's exit or refusal; null if it has not exited.</summary>
     public string? Exit => this[Status].FirstOrDefault(IsExit)?[Exits.Length..];

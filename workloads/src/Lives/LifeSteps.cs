@@ -46,6 +46,12 @@ internal static class LifeSteps
         new("snapshot", "take a snapshot, which compacts the log", life => If(!life.Has("snapshot"), Early(life))),
         new("stop-follower", "kill the follower", life => life.Stage is "B" or "BSR" ? 0 : 1) { NeedsPair = true },
         new("join", "replace the follower by a new member, n3", Joining) { NeedsPair = true },
+        new("join colliding", "replace the follower by a member whose nonces would equal the leader's", life =>
+            If(life.Stage is "BSR", Joining(life)))
+        {
+            NeedsPair = true,
+            IsFault = true,
+        },
         new("replace", "remove the follower, wipe it and add it again", Joining) { NeedsPair = true },
         new("register", "register another writer", life => If(life.Stage is not "", Alone(life, 1))),
         new("rewrite", "rewrite the old values", life => If(life.Has("rotate-storage") && life.IsWritten, Late(life))),
@@ -101,7 +107,7 @@ internal static class LifeSteps
         foreach (var flags in ListSubsets([.. Flags.Keys]))
         {
             yield return Drop("restart", "restart", flags, life => life is { IsPair: true, Stage: "" }
-                ? (flags is ["enabled"] ? 0 : 1)
+                ? (flags is ["enabled"] or [_, _, _] ? 0 : 1)
                 : StrikeAnywhere(life));
             yield return Drop(
                 "restart rotating", "restart with --encryption-rotate-on-startup and", flags, life => Strike(life) + 2);
@@ -136,6 +142,7 @@ internal static class LifeSteps
         Edit("storage-epoch-65534", "at storage epoch 65534", file => Active(file, "storage")?["local_epoch"] = 65534),
         Edit("raft-epoch-65534", "at raft epoch 65534", file => Active(file, "raft")?["local_epoch"] = 65534),
         Edit("active-key-dropped", "without its active storage key", file => Remove(Active(file, "storage"))),
+        Edit("raft-key-unset", "that names no active raft key", file => file["active"]?["raft"] = 0),
         Edit("keys-swapped", "with the two active keys exchanged", Swap),
         Edit("retired-epoch-65535", "with an old key at epoch 65535", file => Old(file)?["local_epoch"] = 65535),
         Edit("retired-key-damaged", "with a damaged old key", file => Old(file)?["wrapped"] = new string('A', 80)),

@@ -108,11 +108,22 @@ internal sealed class LifeComparisonTests
             .Verdict, Is.EqualTo(Verdict.Valid));
     }
 
+    [TestCase("restart", ExpectedResult = Verdict.Valid)]
+    [TestCase("write", ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> A_damaged_node_may_be_newly_refused_but_not_halt_later(string verb)
+    {
+        var stopping = When(
+            life => life.Has("restart without enabled") && life.Step.Verb == verb, LifeOutcome.Status, "exits: no KEK");
+
+        return (await CompareAsync(Correct, stopping)).Verdict;
+    }
+
     [Test]
-    public async Task A_reworded_answer_passes_and_hides_no_later_change()
+    public async Task A_reworded_answer_passes_and_hides_no_later_change(
+        [Values(LifeOutcome.Keys, LifeOutcome.Report)] string changed)
     {
         var reworded = When(_ => true, LifeOutcome.Queries, "new words");
-        var epoch = When(life => life.Has("rotate-raft"), LifeOutcome.Keys, "key 3: Raft, epoch 1");
+        var epoch = When(life => life.Has("rotate-raft"), changed, "key 3: Raft, epoch 1");
 
         var report = await CompareAsync(
             Correct, (life, earlier, outcome) => epoch(life, earlier, reworded(life, earlier, outcome)));

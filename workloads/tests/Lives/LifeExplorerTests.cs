@@ -10,7 +10,7 @@ internal sealed class LifeExplorerTests
 {
     private static readonly List<(Life Life, int Tier)> Explored = Explore(seed: 1);
 
-    /// <summary>These orders of steps exposed slips and bad fixes in elastickv that no scenario found.</summary>
+    /// <summary>These orders of steps exposed slips and bad fixes that a pull request's scenarios missed.</summary>
     [TestCase(1, "^lone BR:.*old sidecar <[write ]*restart[write ]*>$")]
     [TestCase(0, "^pair.*restart rotating$")]
     [TestCase(1, "^lone BS:.*restart rotating, write$")]
@@ -20,6 +20,9 @@ internal sealed class LifeExplorerTests
     [TestCase(1, "stall enable-raft cancel enable-storage$")]
     [TestCase(1, "stall enable-raft send register$")]
     [TestCase(0, "enable-raft.*join$")]
+    [TestCase(0, "enable-raft, restart, replace$")]
+    [TestCase(0, "enable-raft, join colliding$")]
+    [TestCase(1, "pair, restart without enabled.kekFile.sidecarPath, bootstrap$")]
     [TestCase(0, "^lone BSR:.*delete store.log$")]
     [TestCase(1, "pair, restart without enabled, bootstrap, enable-storage$")]
     [TestCase(0, "other-ids.*restart$")]

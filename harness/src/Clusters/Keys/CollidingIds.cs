@@ -1,7 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
-namespace Elastickv.Jepsen.Nemesis.Keys;
+namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>Finds a node id whose low 16 bits, the part used in nonces (spec §5.2), collide with another's.</summary>
 internal static class CollidingIds
