@@ -249,7 +249,7 @@ public sealed class NodeHost : IAsyncDisposable
     private async Task ServeClientsAsync(NodeOptions options, NodeLog log)
     {
         if (_startupRotation is not null)
-            await _startupRotation.WaitBeforeServingAsync(_stopped);
+            await _startupRotation.WaitBeforeServingAsync();
         _redis.Start();
         foreach (var frontEnd in _frontEnds)
             await frontEnd.StartAsync(CancellationToken.None);

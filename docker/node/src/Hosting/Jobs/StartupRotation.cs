@@ -26,13 +26,12 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
     /// </summary>
     public bool IsPending => Pending().Any();
 
-    /// <summary>Starts the rotation, and waits until it finishes, another node leads or the engine stops.</summary>
+    /// <summary>Starts the rotation, and waits until it finishes or another node is leader.</summary>
     /// <exception cref="RefusalException">No higher key id is available.</exception>
-    public async Task WaitBeforeServingAsync(Task stopped)
+    public async Task WaitBeforeServingAsync()
     {
         _run = Task.Run(RunAsync);
-        while (!_run.IsCompleted && !stopped.IsCompleted
-            && consensus.Status is not { LeaderId: not null, IsLeader: false })
+        while (!_run.IsCompleted && consensus.Status is not { LeaderId: not null, IsLeader: false })
             await Task.WhenAny(_run, Task.Delay(Retry, time));
         if (_run.IsFaulted)
             await _run;
