@@ -92,7 +92,7 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
         LifeOutcome.Status when Trial is { Base.Exit: not null, Candidate.Exit: not null } =>
             ("a node is refused for another reason", null),
         LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck when IsAdded && !Trial.Life.Step.IsStart =>
-            ($"{Trial.Life.Step.Verb} now stops or stalls a node", "only a start may be newly refused"),
+            ($"{Trial.Life.Step.Verb} now stops or stalls a node", "the base's node kept running"),
         LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck =>
             (IsAdded ? "a node stops or stalls that ran before" : "a node runs that stopped or stalled before", null),
         LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old
@@ -100,7 +100,7 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}", "that needs an approval"),
         LifeOutcome.Answer => ($"{Trial.Life.Step.Verb} answers differently", null),
         LifeOutcome.Report =>
-            ("the node reports another state of its keys", "operators rely on it, so that needs an approval"),
+            ("admin queries report a different encryption state", "that needs an approval"),
         LifeOutcome.Writes or LifeOutcome.Reads or LifeOutcome.Queries => ($"{Field} are answered differently", null),
         _ => ($"the node stores {(Field == LifeOutcome.Rows ? "other" : "another")} {Field}",
             "a change to stored keys, epochs or envelopes needs an approval"),
