@@ -58,10 +58,11 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
         Closed.Concat(Open).Where(issue => issue.Lives.Any(rule => rule.IsTriggeredBy(life.FormatForTriggers())));
 
     /// <summary>
-    /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug, and any exit of the
-    /// base build must match that bug.
+    /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug. If only the base
+    /// build exits, that exit must be the bug's own. If both do, a new guard may precede an old one.
     /// </summary>
     public bool IsOutcomeOfFix(LifeTrial trial) => Gone.SelectMany(issue => issue.Lives).Any(rule =>
         rule.IsTriggeredBy(trial.Life.FormatForTriggers())
-        && (trial.Base?.Exit is not { } exit || rule.Covers($"{LifeViolations.Stops}: {exit}")));
+        && (trial is not { Base.Exit: { } exit, Candidate.Exit: null }
+            || rule.Covers($"{LifeViolations.Stops}: {exit}")));
 }

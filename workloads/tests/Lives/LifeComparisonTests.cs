@@ -145,6 +145,19 @@ internal sealed class LifeComparisonTests
         static bool IsTrigger(Life life) => life is { Step.IsStart: true, Parent.LeavesRegistrationOpen: true };
     }
 
+    [TestCase("delete sidecar+log", "exits: the sidecar is missing", ExpectedResult = true)]
+    [TestCase("delete sidecar+log", LifeOutcome.Runs, ExpectedResult = false)]
+    [TestCase("delete log", "exits: the sidecar is missing", ExpectedResult = false)]
+    public bool A_fix_may_refuse_its_own_trigger_sooner_but_not_accept_it(string damage, string status)
+    {
+        var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-12")] };
+
+        return bugs.IsOutcomeOfFix(new(
+            Life.Parse($"lone, bootstrap, {damage}"),
+            new LifeOutcome().Add(LifeOutcome.Status, "exits: the log is missing"),
+            new LifeOutcome().Add(LifeOutcome.Status, status)));
+    }
+
     [TestCase(LifeViolations.ClearLog, "U-18 is back")]
     [TestCase(LifeViolations.StorageNonce, "failed")]
     public async Task A_fix_of_U_18_must_hold_in_every_phase(string left, string label)
