@@ -6,9 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
-using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -27,17 +25,12 @@ internal static class LifeFiles
     /// <exception cref="IOException">A file vanished: pausing a wrapper script does not pause its child.</exception>
     private static async Task<DiskImage> CopyOnceAsync(INode node, DiskImage earlier, CancellationToken stop)
     {
-        const string Label = "life";
         await node.PauseAsync(stop);
         try
         {
-            var image = node is DockerNode container
-                ? await container.CaptureVolumesAsync(Label, stop)
-                : ((ProcessNode)node).ReadInPlace();
-            var copy = earlier with { Files = [.. image.Files.Where(IsKept).Select(file => Load(file, earlier))] };
-            if (image.Label == Label)
-                await node.DiscardCaptureAsync(Label, stop);
-            return copy;
+            return await ((IReadableDisk)node).ReadDiskAsync(
+                image => earlier with { Files = [.. image.Files.Where(IsKept).Select(file => Load(file, earlier))] },
+                stop);
         }
         finally
         {

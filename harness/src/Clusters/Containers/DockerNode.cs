@@ -15,7 +15,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>A node running in a container, whose network namespace is owned by a toolbox container.</summary>
-public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
+public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IDisposable
 {
     private const string LogName = "node.log";
     private const string TrialKek = "trial-kek";
@@ -300,12 +300,19 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         return FolderImage.Read(Id, label, copy) with { Unseen = [.. unseen] };
     }
 
-    /// <summary>Captures only the volumes, which needs no helper container for deleted files.</summary>
-    internal async Task<DiskImage> CaptureVolumesAsync(string label, CancellationToken stop)
+    async Task<T> IReadableDisk.ReadDiskAsync<T>(Func<DiskImage, T> read, CancellationToken stop)
     {
-        var copy = Path.Combine(_runDirectory, "captures", label, Id);
+        const string Label = "volumes";
+        var copy = Path.Combine(_runDirectory, "captures", Label, Id);
         await CaptureFolder.FillAsync(copy, () => DiskCopy.TakeAsync(_engine, _parts.Toolbox.Id, Id, copy, stop));
-        return FolderImage.Read(Id, label, copy);
+        try
+        {
+            return read(FolderImage.Read(Id, Label, copy));
+        }
+        finally
+        {
+            CaptureFolder.Remove(copy);
+        }
     }
 
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)

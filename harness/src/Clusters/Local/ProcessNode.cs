@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>A node as a child process on loopback.</summary>
-public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
+public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IAsyncDisposable
 {
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
 
@@ -248,13 +248,13 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
         return await _capture.TakeAsync(Id, label, _folder.Root, Pid, cancellationToken);
     }
 
-    /// <summary>Lists the files of the paused or stopped node without copying them.</summary>
-    internal DiskImage ReadInPlace()
+    Task<T> IReadableDisk.ReadDiskAsync<T>(Func<DiskImage, T> read, CancellationToken stop)
     {
         if (Living is { Paused: true } life)
             ProcessIdentity.WaitUntilStopped(life.Pid);
         var image = FolderImage.Read(Id, "in place", _folder.Root);
-        return image with { Files = [.. image.Files.Select(file => file with { Open = () => Open(file) })] };
+        return Task.FromResult(
+            read(image with { Files = [.. image.Files.Select(file => file with { Open = () => Open(file) })] }));
 
         Stream Open(DiskFile file) => UnlockedFile.OpenRead(Path.Combine(_folder.Root, file.Path));
     }
