@@ -71,20 +71,6 @@ internal sealed class CampaignStagesTests
         return string.Join(' ', SkippedStages.Read(folder.Path)?.Names ?? []);
     }
 
-    [TestCase("suite", ExpectedResult = true)]
-    [TestCase("node", ExpectedResult = false)]
-    public bool A_campaign_resumes_with_another_suite_but_not_with_another_node(string changed)
-    {
-        using var store = new TestFolder();
-        var identity = new Dictionary<string, string>(StringComparer.Ordinal) { ["suite"] = "old", ["node"] = "old" };
-        CampaignFolder.Open(store.Path, identity, DateTimeOffset.UnixEpoch);
-        identity[changed] = "new";
-
-        CampaignIdentity.AdoptFromOtherSuite(store.Path, identity);
-
-        return CampaignFolder.Open(store.Path, identity, DateTimeOffset.UnixEpoch.AddDays(1)).IsResumed;
-    }
-
     private static async Task<string> PlanAsync(params string[] words)
     {
         using var folder = new TestFolder();

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -16,6 +15,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal static class CampaignIdentity
 {
+    public const string Suite = "suite", Runs = "runs", KnownIssues = "known-issues";
+    public const string SharedSuite = "suite version", SharedKnownIssues = "known issues";
+
     public static async Task<IReadOnlyDictionary<string, string>> OfAsync(CampaignOrder order, CancellationToken stop)
     {
         var identity = new SortedDictionary<string, string>(StringComparer.Ordinal)
@@ -23,9 +25,9 @@ internal static class CampaignIdentity
             ["version"] = $"{CampaignFolder.CurrentVersion}",
             ["campaign"] = order.Campaign.Name,
             ["shard"] = $"{order.Shard}",
-            ["runs"] = Digest(order.Campaign.Runs, run => run.Command),
-            ["known-issues"] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.KnownIssues.Issues)),
-            ["suite"] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
+            [Runs] = Digest(order.Campaign.Runs, run => run.Command),
+            [KnownIssues] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.KnownIssues.Issues)),
+            [Suite] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
         };
 
         // Runs at instrumentation points are not planned yet.
@@ -57,8 +59,8 @@ internal static class CampaignIdentity
         {
             ["planned runs (seed, files, options, or what the machines can do)"] = Digest(order.AllRuns, run => run.Id),
             ["completeness"] = $"{order.Campaign.IsComplete}",
-            ["known issues"] = $"{identity["known-issues"]} {order.Campaign.AcceptsKnown}",
-            ["suite version"] = Subjects.SuiteVersion,
+            [SharedKnownIssues] = $"{identity[KnownIssues]} {order.Campaign.AcceptsKnown}",
+            [SharedSuite] = Subjects.SuiteVersion,
         };
         foreach (var subject in order.Subjects)
             shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
@@ -71,30 +73,25 @@ internal static class CampaignIdentity
     /// Explains why the latest campaign with this name and shard cannot be resumed. Returns null if it finished or none
     /// exists.
     /// </summary>
-    public static string? WhyNotResumed(string store, IReadOnlyDictionary<string, string> identity)
+    public static string? WhyNotResumed(string store, IReadOnlyDictionary<string, string> identity) =>
+        FindUnfinished(store, identity) is var (folder, changed)
+            ? $"not resuming {folder.Root}, because these have changed: {string.Join(", ", changed)}"
+            : null;
+
+    /// <summary>
+    /// Returns the latest campaign with this name and shard, and the parts of its fingerprint that differ. Returns null
+    /// if it finished or none exists.
+    /// </summary>
+    public static (CampaignFolder Folder, List<string> Changed)? FindUnfinished(
+        string store, IReadOnlyDictionary<string, string> identity)
     {
         foreach (var folder in CampaignFolder.All(store))
         {
             var earlier = ReadOrder(folder);
-            var changed = identity.Keys.Where(key => earlier.GetValueOrDefault(key) != identity[key]).ToList();
+            var changed = identity.Keys.Union(earlier.Keys, StringComparer.Ordinal)
+                .Where(key => earlier.GetValueOrDefault(key) != identity.GetValueOrDefault(key)).ToList();
             if (!changed.Contains("campaign") && !changed.Contains("shard"))
-                return folder.IsOver ? null : $"not resuming {folder.Root}, because these have changed: {string.Join(", ", changed)}";
-        }
-
-        return null;
-    }
-
-    /// <summary>Makes the latest unfinished campaign resumable if only the suite's build has changed.</summary>
-    /// <returns>A note for the user; null if there is no such campaign.</returns>
-    public static string? AdoptFromOtherSuite(string store, IReadOnlyDictionary<string, string> identity)
-    {
-        foreach (var folder in CampaignFolder.All(store).Take(1).Where(latest => !latest.IsOver))
-        {
-            var earlier = ReadOrder(folder);
-            if (earlier.Count != identity.Count || identity.Except(earlier).ToList() is not [{ Key: "suite" }])
-                continue;
-            AtomicFile.Write(folder.Order, stream => JsonSerializer.Serialize(stream, identity));
-            return "another version of the suite checked the finished runs; remove that folder to repeat them";
+                return folder.IsOver ? null : (folder, changed);
         }
 
         return null;

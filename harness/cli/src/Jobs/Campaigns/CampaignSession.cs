@@ -36,7 +36,8 @@ internal static class CampaignSession
         // The number of jobs is no part of the identity: a campaign can be resumed with another.
         var identity = await CampaignIdentity.OfAsync(
             (order.ChooseFor?.Invoke(1) ?? order) with { Points = order.Points }, signals.Stop);
-        var adoption = CampaignIdentity.AdoptFromOtherSuite(order.Store, identity);
+        var upgrade = new SuiteUpgrade(order.Campaign, faults);
+        var adoption = upgrade.Adopt(order.Store, identity);
         var refusal = CampaignIdentity.WhyNotResumed(order.Store, identity);
         var folder = CampaignFolder.Open(order.Store, identity, DateTimeOffset.UtcNow);
         if (order.ChooseFor is { } choose && CampaignJobs.Planned(folder, order.Jobs) is var jobs && jobs != order.Jobs)
@@ -56,7 +57,7 @@ internal static class CampaignSession
         if ((folder.IsResumed ? adoption : refusal) is { } note)
             await output.WriteLineAsync(note);
         var campaign = await BeginAsync(order, folder, output, signals.Stop);
-        var shared = CampaignIdentity.SharedByShards(order, identity);
+        var shared = upgrade.ChooseShared(folder, CampaignIdentity.SharedByShards(order, identity));
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.OnSignal = again => output.WriteLine(again ? "Aborting." : Stopping);
 

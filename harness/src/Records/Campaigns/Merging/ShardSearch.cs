@@ -32,7 +32,7 @@ internal static class ShardSearch
     private static bool HasBegun(CampaignFolder folder) =>
         File.Exists(ShardFile.PathIn(folder)) || File.Exists(folder.Summary) || new FileInfo(folder.Journal) is { Exists: true, Length: > 0 };
 
-    private static StoredShard Read(CampaignFolder folder, ImmutableArray<Fault> faults)
+    public static StoredShard Read(CampaignFolder folder, ImmutableArray<Fault> faults)
     {
         try
         {
