@@ -68,10 +68,11 @@ public class TypedEventTests
     [Test]
     public void An_exit_is_stored_with_its_code_signal_and_output()
     {
-        var line = Write(RunEvent.Of(1, RunEventKind.NodeExit, ExitReason.Itself, ["n1"], new NodeExited(137, "m") { Output = ["a"] }));
+        var exit = new NodeExited(137, "m") { Output = ["a"], SecondsAgo = 7 };
+        var line = Write(RunEvent.Of(1, RunEventKind.NodeExit, ExitReason.Itself, ["n1"], exit));
 
         Assert.That(line, Does.Contain("""
-            "version":2,"type":"node-exited","data":{"exit-code":137,"message":"m","signal":9,"output":["a"]}
+            "version":2,"type":"node-exited","data":{"exit-code":137,"message":"m","signal":9,"output":["a"],"seconds-ago":7}
             """));
     }
 

@@ -17,7 +17,7 @@ public sealed record NodeExit(int ExitCode, bool Requested, string? LastLine)
     public ImmutableArray<string> Output { get; init; } = [];
 
     /// <summary>The system's timestamp of an unrequested exit.</summary>
-    internal long? EndedAt { get; private init; }
+    internal long? EndedAt { get; init; }
 
     /// <summary>Whether the node shut down cleanly on request. False for a node without a SIGTERM handler.</summary>
     public bool IsOrderly => Requested && ExitCode == 0;

@@ -111,10 +111,10 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     }
 
     /// <summary>Ends by itself.</summary>
-    public void Die(string lastLine)
+    public void Die(string lastLine, long? endedAt = null)
     {
         State = NodeState.Stopped;
-        LastExit = new NodeExit(1, false, lastLine);
+        LastExit = new NodeExit(1, false, lastLine) { EndedAt = endedAt };
     }
 
     public Task KillAsync(CancellationToken cancellationToken) => End("kill");
