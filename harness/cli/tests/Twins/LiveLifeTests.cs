@@ -35,12 +35,13 @@ internal sealed class LiveLifeTests
         Assert.That(refused[LifeOutcome.Violations].Concat(restarted[LifeOutcome.Violations]), Is.Empty);
     }
 
-    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store")]
-    [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store @2")]
-    public async Task The_reference_node_refuses_a_rollback_that_only_its_log_shows(string life)
+    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store", null)]
+    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store", "refusal-raises-epoch")]
+    [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store @2", null)]
+    public async Task The_reference_node_refuses_a_rollback_that_only_its_log_shows(string life, string? defect)
     {
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = CreateRunner(disks.Path);
+        await using var runner = CreateRunner(disks.Path, defect);
 
         var outcome = await runner.RunAsync(Life.Parse(life), isReplay: true, CancellationToken.None);
 

@@ -72,7 +72,7 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
                 NewDekId = last + 1,
                 WrappedNewDek = ByteString.CopyFrom(NewKey.Wrap(isNext ? cipher.Kek.Next! : cipher.Kek)),
                 ProposerNodeId = cipher.Identity.FullId,
-                ProposerLocalEpoch = cipher.PinnedEpoch(purpose),
+                ProposerLocalEpoch = sidecar.Keys[sidecar.Active(purpose)].LocalEpoch,
             };
             var response = await rotate.InvokeAtStartAsync(request, _stop.Token);
             log.Write($"encryption: rotate-on-startup: {purpose.Name()} key_id {request.NewDekId} at index {response.AppliedIndex}");
