@@ -13,7 +13,11 @@ internal sealed class LifeExplorer(ulong seed)
 {
     public const int Tiers = 5;
 
-    private const int MaxBatch = 12;
+    /// <summary>
+    /// The most tests that a worker takes at once. Those of a pair mostly wait and share few stored files, so they are
+    /// spread over the workers.
+    /// </summary>
+    private const int MaxBatch = 12, MaxPairBatch = 1;
 
     /// <summary>The scheduling penalty, in steps, for a test whose saved node files belong to another worker.</summary>
     private const int ForeignPenalty = 3;
@@ -56,7 +60,7 @@ internal sealed class LifeExplorer(ulong seed)
                     continue;
                 _covered.UnionWith(all.Select(view => Hash(key + view)));
                 batch.Add(next);
-                if (batch.Count == MaxBatch)
+                if (batch.Count == (next.IsPair ? MaxPairBatch : MaxBatch))
                     return batch;
             }
 
