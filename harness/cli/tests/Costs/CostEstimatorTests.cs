@@ -24,15 +24,19 @@ internal sealed class CostEstimatorTests
         var found = Enumerable.Range(0, 100).Select(_ => Measure(random, ratio, noise: 0.15))
             .Where(rounds => Estimate(Throughput, rounds).Status == BudgetStatus.Exceeded).ToList();
 
-        var lost = found.Count(rounds => CostEstimator.IsWithinBudgets([Throughput], rounds[..(rounds.Count / 2)]));
+        var lost = found.Count(rounds => !CostEstimator.MayExceedBudget([Throughput], rounds[..(rounds.Count / 2)]));
 
         Assert.That(lost, Is.LessThan(found.Count / 25.0));
     }
 
-    [TestCase(91, ExpectedResult = true)]
-    [TestCase(89, ExpectedResult = false)]
-    public bool A_measurement_ends_early_only_if_all_ratios_are_within_budget(int candidate) =>
-        CostEstimator.IsWithinBudgets([Throughput, Throughput with { Budget = null }], [Pair(100, candidate)]);
+    [TestCase(91, 0, ExpectedResult = false)]
+    [TestCase(89, 0, ExpectedResult = true)]
+    [TestCase(89, 30, ExpectedResult = false)]
+    [TestCase(75, 30, ExpectedResult = true)]
+    public bool A_measurement_goes_on_only_if_it_may_prove_a_slowdown(int mean, int noise) =>
+        CostEstimator.MayExceedBudget(
+            [Throughput, Throughput with { Budget = null }],
+            [.. Enumerable.Range(0, 14).Select(round => Pair(100, round % 2 == 0 ? mean - noise : mean + noise))]);
 
     [Test]
     public void An_unresolved_budget_names_a_time_that_decides_it()

@@ -37,15 +37,18 @@ internal static class CostEstimator
     }
 
     /// <summary>
-    /// Checks whether every metric's candidate-to-baseline ratio is within its limit, ignoring uncertainty. If true
-    /// halfway through a benchmark, further rounds are unlikely to show a regression.
+    /// Checks whether as many rounds again might show a regression. That needs a ratio beyond its limit by a third of
+    /// its margin of error, since twice the rounds narrow the margin only to 0.7.
     /// </summary>
-    public static bool IsWithinBudgets(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) => measures.All(measure =>
-    {
-        var (baseline, candidate) = Pool(measure, rounds.FindAll(pair => pair.Load == measure.Load));
-        return measure.Limit is not { } limit
-            || (measure.HigherIsBetter ? candidate / baseline >= limit : candidate / baseline <= limit);
-    });
+    public static bool MayExceedBudget(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) =>
+        measures.Where(measure => measure.Limit is not null).Any(measure =>
+        {
+            if (Estimate(measure, [rounds], TimeSpan.Zero) is not { } found)
+                return true;
+            var best = measure.HigherIsBetter ? found.High : found.Low;
+            var lenient = found.Ratio * Math.Cbrt(best / found.Ratio);
+            return measure.HigherIsBetter ? lenient < measure.Limit : lenient > measure.Limit;
+        });
 
     /// <summary>
     /// Computes a 95 % interval by bootstrapping whole rounds, so shared noise cancels. Takes the wider of the

@@ -51,13 +51,13 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         }
 
         if (Duration < request.Duration)
-            await output.WriteLineAsync("  Ending at half time, because no measure is beyond its budget.");
+            await output.WriteLineAsync("  Ending at half time, because no measure is likely to exceed its budget.");
         return pairs;
 
         bool GoesOn()
         {
             var elapsed = clock.Elapsed;
-            if (elapsed >= Duration && !CostEstimator.IsWithinBudgets(request.Measures, pairs))
+            if (elapsed >= Duration && CostEstimator.MayExceedBudget(request.Measures, pairs))
                 Duration = request.Duration;
             return elapsed < Duration;
         }
