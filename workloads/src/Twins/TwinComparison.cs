@@ -58,9 +58,6 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Whether the comparison stops early once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>Whether the comparison stops after <see cref="MinDerived"/> variants, even with time left.</summary>
-    public bool EndsAtMinimum { get; init; }
-
     /// <summary>Optional node settings. The requests are sent again under each one.</summary>
     public IReadOnlyList<SettingRow> Settings { get; init; } = [];
 
@@ -92,10 +89,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         (_began, _deadline) = (time.GetTimestamp(), duration + MaxOvertime);
         await SendSectionsAsync(schedule, SendsAll ? _deadline : duration, stop);
         _comparer.ForgetLosses();
-        var end = EndsAtMinimum && MinDerived > 0 ? TimeSpan.Zero : duration;
         if (Derives)
-            await DeriveAsync(schedule, races, SendsAll ? _deadline : end, stop);
-        await RepeatAsync(schedule, end, stop);
+            await DeriveAsync(schedule, races, SendsAll ? _deadline : duration, stop);
+        await RepeatAsync(schedule, duration, stop);
         report = await suspects.ConfirmAsync(report, stop);
         await pair.RenewAsync();
         var unconfirmed = _ledger.ListUnconfirmed().ToList();

@@ -45,9 +45,6 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether the comparison ends early once all requests are sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <inheritdoc cref="TwinComparison.EndsAtMinimum"/>
-    public bool EndsAtMinimum { get; init; }
-
     /// <summary>The cache folder for the base build's responses; null for no caching.</summary>
     public string? BaseFolder { get; init; }
 

@@ -109,7 +109,6 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             SendsAll = request.SendsAll,
             MinDerived = request.HasMinimum ? MinDerived : 0,
             EndsWhenSent = request.EndsWhenSent,
-            EndsAtMinimum = request.EndsAtMinimum,
             Settings = request.SendsAll ? TwinSetup.ListSettings(request.Settings, clusters[0]) : [],
             Touched = request.Touched,
             Judge = judge,
