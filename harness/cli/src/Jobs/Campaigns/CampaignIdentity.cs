@@ -18,6 +18,9 @@ internal static class CampaignIdentity
     public const string Suite = "suite", Runs = "runs", KnownIssues = "known-issues";
     public const string SharedSuite = "suite version", SharedKnownIssues = "known issues";
 
+    private static readonly Type[] OneTypePerAssembly =
+        [typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue)];
+
     public static async Task<IReadOnlyDictionary<string, string>> OfAsync(CampaignOrder order, CancellationToken stop)
     {
         var identity = new SortedDictionary<string, string>(StringComparer.Ordinal)
@@ -27,7 +30,7 @@ internal static class CampaignIdentity
             ["shard"] = $"{order.Shard}",
             [Runs] = Digest(order.Campaign.Runs, run => run.Command),
             [KnownIssues] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.KnownIssues.Issues)),
-            [Suite] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
+            [Suite] = string.Join(' ', OneTypePerAssembly.Select(type => type.Module.ModuleVersionId)),
         };
 
         // Runs at instrumentation points are not planned yet.
