@@ -49,6 +49,15 @@ internal sealed class SuiteUpgradeTests
         return Resumes(campaign, "suite,runs,known-issues");
     }
 
+    [Test]
+    public void A_campaign_without_a_finished_run_starts_afresh()
+    {
+        using var store = new TestFolder();
+        File.Delete(Interrupt(store.Path).Journal);
+
+        Assert.That(new SuiteUpgrade(Old, []).Adopt(store.Path, Fingerprint("suite,runs")), Is.Null);
+    }
+
     [TestCase("suite version,known issues", false, ExpectedResult = "old")]
     [TestCase("suite version,known issues", true, ExpectedResult = "new")]
     [TestCase("suite version,runs", false, ExpectedResult = "new")]

@@ -52,8 +52,9 @@ internal sealed class SuiteUpgrade(Campaign campaign, ImmutableArray<Fault> faul
         && old.Command.Split(' ', 2)[^1] == now.Command.Split(' ', 2)[^1]
         && PlanFile.Bytes(old.Plan).AsSpan().SequenceEqual(PlanFile.Bytes(now.Plan));
 
-    private bool StillCounts(CampaignResult earlier) =>
-        earlier.Outcomes.All(done => campaign.Runs.Any(run => IsSame(done.Run, run)))
+    /// <summary>Without a finished run, nothing shows that the stored comparison had the same options.</summary>
+    private bool StillCounts(CampaignResult earlier) => !earlier.Outcomes.IsEmpty
+        && earlier.Outcomes.All(done => campaign.Runs.Any(run => IsSame(done.Run, run)))
         && earlier.Campaign.KnownIssues.All(old => campaign.KnownIssues.Any(issue => issue.Id == old.Id));
 
     private StoredShard? TryRead(CampaignFolder folder)
