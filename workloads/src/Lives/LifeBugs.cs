@@ -59,10 +59,12 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
 
     /// <summary>
     /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug. If only the base
-    /// build exits, that exit must be the bug's own. If both do, a new guard may precede an old one.
+    /// build exits, that exit must be the bug's own. If both do, a new guard may precede an old one. A crash
+    /// is not a guard.
     /// </summary>
-    public bool IsOutcomeOfFix(LifeTrial trial) => Gone.SelectMany(issue => issue.Lives).Any(rule =>
-        rule.IsTriggeredBy(trial.Life.FormatForTriggers())
-        && (trial is not { Base.Exit: { } exit, Candidate.Exit: null }
-            || rule.Covers($"{LifeViolations.Stops}: {exit}")));
+    public bool IsOutcomeOfFix(LifeTrial trial) => !trial.HasNewCrashOnDamage
+        && Gone.SelectMany(issue => issue.Lives).Any(rule =>
+            rule.IsTriggeredBy(trial.Life.FormatForTriggers())
+            && (trial is not { Base.Exit: { } exit, Candidate.Exit: null }
+                || rule.Covers($"{LifeViolations.Stops}: {exit}")));
 }

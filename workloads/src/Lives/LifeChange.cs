@@ -87,6 +87,8 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
     {
         LifeOutcome.Violations =>
             (LifeViolations.Describe(Fact), "it breaks an invariant, which no approval can allow"),
+        LifeOutcome.Status when Trial.HasNewCrashOnDamage =>
+            ("a damaged node crashes", "the base's node did not crash"),
         LifeOutcome.Status when !IsAdded && Trial.Life.Fault is not null =>
             ("a damaged node runs that was refused before", "a guard no longer refuses this node"),
         LifeOutcome.Status when Trial is { Base.Exit: not null, Candidate.Exit: not null } =>

@@ -1,8 +1,10 @@
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Harness.Clusters;
 using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
@@ -35,17 +37,20 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
 
         foreach (var node in step.Nodes.Where(node => node.IsRunning || node.HasFailed))
             _outcome.Add(node == subject ? LifeOutcome.Status : LifeOutcome.Peer, DescribeStatus(node));
+        _outcome.HasCrashed = _outcome.Exit is not null && subject.Exit is { } exit && ReadError(exit).IsCrash;
         _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, string.Join('\n', subject.Exit?.Output ?? [])));
         return _outcome.Complete(step.Life);
     }
 
     private static string DescribeStatus(LifeNode node) => node switch
     {
-        { Exit: { } exit } =>
-            LifeOutcome.Exits + NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "").Signature,
+        { Exit: { } exit } => LifeOutcome.Exits + ReadError(exit).Signature,
         { IsHalted: true } => $"{LifeOutcome.Exits}its Raft engine stopped, but the process had to be killed",
         _ => LifeOutcome.Runs,
     };
+
+    private static NodeError ReadError(NodeExit exit) =>
+        NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "");
 
     private static string? NameKeyChange(byte[] payload) =>
         EncryptionEntry.Parse(payload) is { Kind: not EncryptionEntryKind.Registration } entry

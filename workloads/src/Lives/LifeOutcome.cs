@@ -25,6 +25,9 @@ internal sealed class LifeOutcome
 
     public bool HasExit => this[Status].Concat(this[Peer]).Any(IsExit);
 
+    /// <summary>Whether the runtime ended the node, as for a panic.</summary>
+    public bool HasCrashed { get; set; }
+
     public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
 
     public bool IsUnsupported => this[Answer].Contains(Unimplemented);

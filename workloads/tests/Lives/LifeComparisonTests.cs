@@ -158,6 +158,34 @@ internal sealed class LifeComparisonTests
             new LifeOutcome().Add(LifeOutcome.Status, status)));
     }
 
+    [TestCase(false, false, ExpectedResult = Verdict.Valid)]
+    [TestCase(false, true, ExpectedResult = Verdict.Invalid)]
+    [TestCase(true, true, ExpectedResult = Verdict.Valid)]
+    [TestCase(true, false, ExpectedResult = Verdict.Valid)]
+    public async Task<Verdict> Another_exit_of_a_damaged_node_fails_if_it_is_a_new_crash(bool oldCrash, bool newCrash)
+    {
+        return (await CompareAsync(End("the log is missing", oldCrash), End("nil map", newCrash))).Verdict;
+
+        static Build End(string signature, bool isCrash) => (life, _, outcome) =>
+        {
+            if (life.Step.Name != "delete log")
+                return outcome;
+            outcome.HasCrashed = isCrash;
+            return outcome.Add(LifeOutcome.Status, LifeOutcome.Exits + signature);
+        };
+    }
+
+    [TestCase(LifeOutcome.Runs)]
+    [TestCase("exits: the log is missing")]
+    public void A_fix_may_not_crash_at_its_own_trigger(string before)
+    {
+        var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-12")] };
+        var crashed = new LifeOutcome { HasCrashed = true }.Add(LifeOutcome.Status, "exits: panic: nil map");
+        var life = Life.Parse("lone, bootstrap, delete sidecar+log");
+
+        Assert.That(bugs.IsOutcomeOfFix(new(life, new LifeOutcome().Add(LifeOutcome.Status, before), crashed)), Is.False);
+    }
+
     [TestCase(LifeViolations.ClearLog, "U-18 is back")]
     [TestCase(LifeViolations.StorageNonce, "failed")]
     public async Task A_fix_of_U_18_must_hold_in_every_phase(string left, string label)

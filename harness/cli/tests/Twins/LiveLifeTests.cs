@@ -31,8 +31,31 @@ internal sealed class LiveLifeTests
             await runner.RunAsync(trunk.Then("restart").Then("write"), isReplay: false, CancellationToken.None);
 
         Assert.That(refused.Exit, Does.Contain("unwrap"));
+        Assert.That(refused.HasCrashed, Is.False);
         Assert.That(restarted[LifeOutcome.Rows], Is.SupersetOf(["r.3: key 1, n1, epoch 0", "s.5: key 1, n1, epoch 1"]));
         Assert.That(refused[LifeOutcome.Violations].Concat(restarted[LifeOutcome.Violations]), Is.Empty);
+    }
+
+    [Test]
+    public async Task A_panic_in_place_of_a_refusal_is_a_crash()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        var wrapper = Path.Combine(disks.Path, "panics");
+        await File.WriteAllTextAsync(wrapper, $"""
+            #!/bin/sh
+            case "$*" in *encryption-enabled* | *help*) exec '{BuiltPrograms.Node}' "$@" ;; esac
+            printf 'panic: assignment to entry in nil map\n\ngoroutine 1 [running]:\nmain.run()\n' >&2
+            exit 2
+            """);
+        File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        await using var runner = LifeSession.CreateRunner(
+            Subjects.Name(Driver.Process, wrapper, null, commit: null), RandomPlans.Defaults, disks.Path);
+
+        var outcome = await runner.RunAsync(
+            Life.Parse("lone, bootstrap, restart without enabled"), isReplay: true, CancellationToken.None);
+
+        Assert.That(outcome.Exit, Does.Contain("nil map"));
+        Assert.That(outcome.HasCrashed, Is.True);
     }
 
     [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store", null)]
