@@ -62,6 +62,18 @@ internal sealed class LifeExplorerTests
         Assert.That(explorer.Take(2, this).Select(life => life.LastStep), Is.EqualTo(["retry", "undo"]));
     }
 
+    [TestCase("lone", ExpectedResult = false)]
+    [TestCase("pair", ExpectedResult = true)]
+    public bool Only_the_lives_of_a_pair_are_handed_out_one_by_one(string world)
+    {
+        var explorer = new LifeExplorer(1);
+        explorer.Add(Life.Parse($"{world}, bootstrap"), exit: null, lane: this);
+
+        var batches = Enumerable.Range(0, 20).Select(_ => explorer.Take(2, this).Count);
+
+        return batches.Max() == 1;
+    }
+
     [TestCase("STEP restart", "needs a life")]
     [TestCase("START lone\nSTEP reboot", "not a step")]
     [TestCase("START lone\nSTEP old store @1", "from @0 to @0")]
