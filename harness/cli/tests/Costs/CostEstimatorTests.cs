@@ -18,13 +18,14 @@ internal sealed class CostEstimatorTests
         Assert.That(Simulate(Throughput, 1 / 1.3, 0.1), Is.All.EqualTo(BudgetStatus.Exceeded));
 
     [Test]
-    public void Stopping_at_half_time_rarely_misses_a_slowdown([Values(0.8, 0.85)] double ratio)
+    public void Stopping_in_the_second_half_rarely_misses_a_slowdown([Values(0.8, 0.85)] double ratio)
     {
         var random = new Random(1);
         var found = Enumerable.Range(0, 100).Select(_ => Measure(random, ratio, noise: 0.15))
             .Where(rounds => Estimate(Throughput, rounds).Status == BudgetStatus.Exceeded).ToList();
 
-        var lost = found.Count(rounds => !CostEstimator.MayExceedBudget([Throughput], rounds[..(rounds.Count / 2)]));
+        var lost = found.Count(rounds => Enumerable.Range(rounds.Count / 2, rounds.Count / 2)
+            .Any(done => !CostEstimator.MayExceedBudget([Throughput], rounds[..done])));
 
         Assert.That(lost, Is.LessThan(found.Count / 25.0));
     }

@@ -37,8 +37,8 @@ internal static class CostEstimator
     }
 
     /// <summary>
-    /// Checks whether as many rounds again might show a regression. That needs a ratio beyond its limit by a third of
-    /// its margin of error, since twice the rounds narrow the margin only to 0.7.
+    /// Checks whether up to as many rounds again might show a regression. That needs a ratio beyond its limit by a
+    /// third of its margin of error, since twice the rounds narrow the margin only to 0.7.
     /// </summary>
     public static bool MayExceedBudget(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) =>
         measures.Where(measure => measure.Limit is not null).Any(measure =>

@@ -27,8 +27,8 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     private readonly HashSet<BenchCluster> _failed = [];
     private double _rate;
 
-    /// <summary>The requested duration, or half of it if the series ended early.</summary>
-    public TimeSpan Duration { get; private set; } = request.MayEndEarly ? request.Duration / 2 : request.Duration;
+    /// <summary>The requested duration, or less if the series ended early.</summary>
+    public TimeSpan Duration { get; private set; } = request.Duration;
 
     public int FailedRounds { get; private set; }
 
@@ -51,14 +51,15 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         }
 
         if (Duration < request.Duration)
-            await output.WriteLineAsync("  Ending at half time, because no measure is likely to exceed its budget.");
+            await output.WriteLineAsync("  Ending early, because no measure is likely to exceed its budget.");
         return pairs;
 
         bool GoesOn()
         {
             var elapsed = clock.Elapsed;
-            if (elapsed >= Duration && CostEstimator.MayExceedBudget(request.Measures, pairs))
-                Duration = request.Duration;
+            if (request.MayEndEarly && elapsed >= Duration / 2 && elapsed < Duration
+                && !CostEstimator.MayExceedBudget(request.Measures, pairs))
+                Duration = elapsed;
             return elapsed < Duration;
         }
     }
