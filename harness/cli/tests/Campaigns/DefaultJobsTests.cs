@@ -10,7 +10,7 @@ public sealed class DefaultJobsTests
     [TestCase("nightly", "1/1", 2, ExpectedResult = 3)]
     [TestCase("nightly", "1/1", 64, ExpectedResult = 4)]
     [TestCase("nightly", "1/2", 64, ExpectedResult = 1)]
-    [TestCase("pull-request", "1/1", 2, ExpectedResult = 2)]
+    [TestCase("pull-request", "1/1", 2, ExpectedResult = 3)]
     [TestCase("soak", "1/1", 64, ExpectedResult = 1)]
     public int Long_campaigns_use_the_machine_unless_shards_must_agree(string campaign, string shard, int cores) =>
         CampaignKinds.Find(campaign).ChooseJobs(Shard.TryParse(shard) ?? throw new FormatException(shard), cores);

@@ -35,8 +35,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<int?> _jobs = new("--jobs")
     {
         Description = "How many clusters run at the same time. "
-            + "[default: for gate, crash-sweep, and nightly without shards, three for every two cores, "
-            + $"and for pull-request one for each core, up to {CampaignJobs.MaxByDefault}; otherwise 1]",
+            + "[default: for gate, pull-request, crash-sweep, and nightly without shards, three for every two cores, "
+            + $"up to {CampaignJobs.MaxByDefault}; otherwise 1]",
     };
 
     private readonly GeneratorOption _generator = new(

@@ -19,8 +19,7 @@ internal static class CampaignKinds
             Define = CampaignCatalogue.PullRequestOf,
             NeedsProbe = true,
             Budget = CampaignCatalogue.PullRequestBudget,
-            // It has little time to repeat a starved run.
-            JobsPerCore = _ => 1,
+            JobsPerCore = _ => FullLoad,
             OwnOptions = ["--diff"],
             IsAboutChange = true,
             FixedBugsBudget = TimeSpan.FromSeconds(45),
