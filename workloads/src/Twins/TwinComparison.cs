@@ -58,6 +58,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Whether the comparison stops early once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
+    /// <summary>Tells whether the comparison may stop after <see cref="MinDerived"/> variants with time left.</summary>
+    public Func<bool> MayEndAtMinimum { get; init; } = () => false;
+
     /// <summary>Optional node settings. The requests are sent again under each one.</summary>
     public IReadOnlyList<SettingRow> Settings { get; init; } = [];
 
@@ -140,7 +143,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var accepted = _accepted = [];
         await SendTogetherAsync(name: null, originals, end, stop);
         _accepted = null;
-        if (!HasTime(Extend(end)))
+        if (!HasTime(AdjustEnd(end)))
         {
             Omit($"races, and {(accepted.Count == 0 ? "all" : "most")} derived sequences");
             return;
@@ -158,7 +161,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private async Task RepeatAsync(TwinSchedule schedule, TimeSpan end, CancellationToken stop)
     {
         _repeats = true;
-        while (tables.Any(table => table.Sections.Count > 0) && HasTime(end))
+        while (tables.Any(table => table.Sections.Count > 0) && HasTime(AdjustEnd(end)))
         {
             var drawn = Enumerable.Range(0, PassesPerRound)
                 .SelectMany(_ => schedule.DrawSections(SectionTier.Core, SectionTier.Core));
@@ -192,7 +195,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         return compared == all.Count;
 
         // A candidate that keeps exiting would use up the overtime with restarts.
-        bool GoesOn() => HasTime(Judge.HasFailedNode(pair) && !SendsAll ? _deadline - MaxOvertime : Extend(end));
+        bool GoesOn() => HasTime(Judge.HasFailedNode(pair) && !SendsAll ? _deadline - MaxOvertime : AdjustEnd(end));
     }
 
     private async Task SendAloneAsync(List<RequestSequence> all, CancellationToken stop)
@@ -212,7 +215,13 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             await pair.DiscardAsync(route);
     }
 
-    private TimeSpan Extend(TimeSpan end) => !_repeats && _derived < MinDerived ? _deadline : end;
+    /// <summary>Postpones the end until the minimum is sent, and then brings it forward if that is allowed.</summary>
+    private TimeSpan AdjustEnd(TimeSpan end)
+    {
+        if (_derived < MinDerived)
+            return _repeats ? end : _deadline;
+        return MinDerived > 0 && MayEndAtMinimum() ? TimeSpan.Zero : end;
+    }
 
     /// <summary>Checks whether time remains before <c>end</c>, and periodically reports progress.</summary>
     private bool HasTime(TimeSpan end)

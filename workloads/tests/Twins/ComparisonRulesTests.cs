@@ -202,6 +202,29 @@ internal sealed class ComparisonRulesTests
         return (await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, default)).Verdict;
     }
 
+    [TestCase(0, ExpectedResult = false)]
+    [TestCase(1, ExpectedResult = true)]
+    [TestCase(1_000_000, ExpectedResult = false)]
+    public async Task<bool> A_comparison_ends_early_only_after_its_minimum(int minimum)
+    {
+        return await CountAsync(mayEnd: true) < await CountAsync(mayEnd: false);
+
+        async Task<int> CountAsync(bool mayEnd)
+        {
+            var (reader, time, candidate) = (new TableReader(), new FakeTimeProvider(), new SetStore());
+            reader.Add("table", Table);
+            var comparison = new TwinComparison(new(new SetStore(), candidate, time), reader.Tables, time)
+            {
+                Derives = true,
+                MinDerived = minimum,
+                EndsWhenSent = true,
+                MayEndAtMinimum = () => mayEnd,
+            };
+            await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.FromHours(1), default);
+            return candidate.Received.Count;
+        }
+    }
+
     [TestCase("error 409", ExpectedResult = 0)]
     [TestCase("error 500", ExpectedResult = 1)]
     public async Task<int> A_race_differs_only_by_an_outcome_that_the_base_never_has(string loser)

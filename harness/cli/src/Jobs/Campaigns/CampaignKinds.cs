@@ -28,6 +28,7 @@ internal static class CampaignKinds
             {
                 Duration = Clamp(order.Budget * (order.IsSeparate ? 1 : 0.3), TwinRequest.MinFullDuration),
                 EndsWhenSent = true,
+                EndsAtMinimum = !order.IsSeparate && usual.Touched.Count == 0,
             },
             Cost = (order, usual) => order.Against is null ? null : new(usual.Node, order.Against.Node, usual.Setup)
             {

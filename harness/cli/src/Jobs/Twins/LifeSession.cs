@@ -28,6 +28,13 @@ internal static class LifeSession
             stop),
         TimeProvider.System);
 
+    /// <summary>
+    /// Whether other clusters may start while the lives run. That needs their overtime, or they would cover less, and
+    /// processes, because lives keep a Docker Engine busy.
+    /// </summary>
+    public static bool LeavesRoom(TwinRequest request) =>
+        request.HasMinimum && request.Node.Driver != RunSubject.DockerDriver;
+
     public static async Task<TwinReport> RunAsync(
         TwinRequest request, TwinReport empty, StoredAnswers? stored, Action<string> print, CancellationToken stop)
     {

@@ -45,6 +45,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether the comparison ends early once all requests are sent.</summary>
     public bool EndsWhenSent { get; init; }
 
+    /// <summary>Whether the comparison ends once its minimum and the admin calls are sent.</summary>
+    public bool EndsAtMinimum { get; init; }
+
     /// <summary>The cache folder for the base build's responses; null for no caching.</summary>
     public string? BaseFolder { get; init; }
 

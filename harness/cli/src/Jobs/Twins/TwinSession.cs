@@ -82,8 +82,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     }
 
     /// <summary>
-    /// Sends the core sections, which take seconds, and then runs the lives. The other data requests and the admin
-    /// calls follow concurrently, since admin clusters mostly wait for starts and elections.
+    /// Sends the core sections, which take seconds, then runs the lives, and then sends the other data requests. The
+    /// admin calls run beside them, since admin clusters mostly wait for starts and elections.
     /// </summary>
     private async Task<TwinReport> CompareAnswersAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
     {
@@ -109,6 +109,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             SendsAll = request.SendsAll,
             MinDerived = request.HasMinimum ? MinDerived : 0,
             EndsWhenSent = request.EndsWhenSent,
+            MayEndAtMinimum = () => request.EndsAtMinimum && admin.IsCompleted,
             Settings = request.SendsAll ? TwinSetup.ListSettings(request.Settings, clusters[0]) : [],
             Touched = request.Touched,
             Judge = judge,
@@ -116,9 +117,13 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Progress = Print,
             AfterCore = async () =>
             {
+                var isBeside = LifeSession.LeavesRoom(request);
+                if (isBeside)
+                    admin = CompareAdminAsync(empty, stored, request.LivesDuration + request.Duration, stop);
                 if (request.LivesDuration > TimeSpan.Zero)
                     lives = await LifeSession.RunAsync(request, empty, stored, Print, stop);
-                admin = CompareAdminAsync(empty, stored, stop);
+                if (!isBeside)
+                    admin = CompareAdminAsync(empty, stored, request.Duration, stop);
             },
         };
 
@@ -149,7 +154,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             : null;
     }
 
-    private async Task<TwinReport> CompareAdminAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
+    private async Task<TwinReport> CompareAdminAsync(
+        TwinReport empty, StoredAnswers? stored, TimeSpan duration, CancellationToken stop)
     {
         var table = request.Tables.FirstOrDefault(one => one.Protocol == RequestTable.Admin);
         if (table is null || request.Base is null)
@@ -168,7 +174,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Logs = (baseline.Logs, candidate.Logs),
             Progress = Print,
         };
-        return await comparison.RunAsync(empty, request.Duration, stop);
+        return await comparison.RunAsync(empty, duration, stop);
     }
 
     private void Print(string line)
