@@ -20,14 +20,15 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
     private readonly long _began = time.GetTimestamp();
     private int _steps, _equal, _decrypted, _longest, _tier;
+    private bool _hasRunListed;
 
     public required TimeSpan Budget { get; init; }
 
     public int LastTier { get; init; } = LifeExplorer.Tiers - 1;
 
     /// <summary>
-    /// Whether the highest-priority tests (tier 0) may overrun the time budget, and must finish for a conclusive
-    /// result.
+    /// Whether the highest-priority tests (tier 0) and the known bugs' lives may overrun the time budget. Tier 0 must
+    /// then finish for a conclusive result.
     /// </summary>
     public bool NeedsFirstTier { get; init; }
 
@@ -56,6 +57,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         {
             if (_tier == 1)
                 await ForEachAsync(LifeBugs.ListShortest(bugs.Open), RunListedAsync);
+            _hasRunListed = _tier > 0;
             await DispatchAsync(TakeBatch, stop);
             _tier += IsOver(findings) ? 0 : 1;
         }
@@ -129,7 +131,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     }
 
     private bool IsOver(LifeFindings findings) => findings.IsFull || time.GetElapsedTime(_began)
-        >= (NeedsFirstTier && _tier == 0 && findings.Failures == 0 ? Budget + MaxOvertime : Budget);
+        >= (NeedsFirstTier && !_hasRunListed && findings.Failures == 0 ? Budget + MaxOvertime : Budget);
 
     private async Task<List<LifeTrial>> CheckAsync(
         List<LifeTrial> trials, LifeLane lane, LifeFindings findings, CancellationToken stop)

@@ -28,6 +28,29 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
+    public async Task Without_time_only_the_first_tier_and_the_lives_of_open_bugs_are_run()
+    {
+        var (issues, seen) = (KnownIssueFile.ShippedIssues, new HashSet<string>(StringComparer.Ordinal));
+        await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(Record));
+        var comparison = new LifeComparison([lane], new([.. issues], []), TimeProvider.System)
+        {
+            Budget = TimeSpan.Zero,
+            NeedsFirstTier = true,
+        };
+
+        var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
+
+        Assert.That(seen, Is.SupersetOf(LifeBugs.ListShortest(issues).Select(life => $"{life}").ToHashSet()));
+        Assert.That(report.NotCompared, Has.One.Contains("tier 1"));
+
+        LifeOutcome Record(Life life, int earlier, LifeOutcome outcome)
+        {
+            seen.Add($"{life}");
+            return outcome;
+        }
+    }
+
+    [Test]
     public async Task Builds_that_refuse_the_bootstrap_prove_nothing()
     {
         var refusing = When(life => life.Step.Verb == "bootstrap", LifeOutcome.Answer, "FailedPrecondition");
