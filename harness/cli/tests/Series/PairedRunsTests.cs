@@ -247,6 +247,32 @@ internal sealed class PairedRunsTests
         Assert.That(group.Next()?.Runs, Is.SameAs(withNewCause));
     }
 
+    [TestCase(3, ExpectedResult = 2)]
+    [TestCase(4, ExpectedResult = 0)]
+    public int A_cause_of_many_plans_is_proved_without_running_the_slower_ones(int count)
+    {
+        var group = new ComparisonGroup(count);
+        var plans = Enumerable.Range(1, count).Select(seconds => group.Begin(Showing(Crash), seconds)).ToList();
+
+        while (group.Next() is { } turn)
+            turn.Runs.Add(turn.IsBase ? Clean : Showing(Crash), turn.IsBase);
+
+        Assert.That(plans[0].IsWorse, Is.True);
+        return plans.Skip(1).Sum(plan => plan.Base.Count + plan.Candidate.Count - 1);
+    }
+
+    [Test]
+    public void A_slower_plan_is_taken_up_when_the_cause_does_not_recur_in_the_others()
+    {
+        var group = new ComparisonGroup(shares: 4);
+        var slowest = Enumerable.Range(1, 4).Select(seconds => group.Begin(Showing(Crash), seconds)).ToList()[^1];
+
+        while (group.Next() is { } turn)
+            turn.Runs.Add(turn.IsBase || turn.Runs != slowest ? Clean : Showing(Crash), turn.IsBase);
+
+        Assert.That(slowest.IsWorse, Is.True);
+    }
+
     private static (Verdict, CauseStatus) Prove(int repeat, RunSample candidate, RunSample other)
     {
         var result = Compare(_ => candidate, _ => other, repeat, SoughtCause.Of(Stale));

@@ -6,6 +6,12 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 /// <param name="shares">The Bonferroni divisor: the number of plans over all shards.</param>
 internal sealed class ComparisonGroup(int shares)
 {
+    /// <summary>
+    /// The plans that must show a cause before one is repeated for all. A race of both builds can show in a few by
+    /// chance, and is settled sooner by running each plan on the base.
+    /// </summary>
+    private const int WidespreadPlans = 4;
+
     private readonly List<PairedRuns> _plans = [];
 
     /// <summary>The seconds that all comparisons may take.</summary>
@@ -41,7 +47,7 @@ internal sealed class ComparisonGroup(int shares)
     /// <summary>
     /// Chooses the next run, or null. First the base build runs each undecided plan once, shortest first, since one
     /// result may settle other plans. Next comes the quickest plan that seems to have regressed, since one regression
-    /// decides the verdict. Other plans get equal time.
+    /// decides the verdict. Other plans get equal time. A cause of many plans is left to the quickest of them.
     /// </summary>
     /// <param name="running">The runs under way. A spare job runs the same plan on the other build.</param>
     public ComparisonTurn? Next(params IReadOnlyCollection<ComparisonTurn> running)
@@ -58,8 +64,17 @@ internal sealed class ComparisonGroup(int shares)
             from isBase in (bool[])[true, false]
             let isDue = isBase == plan.IsTurnOfBase
             where isDue || plan.MayRunAhead(isBase)
-            orderby !plan.HasNewCause, !isDue, plan.Base.Count > 0, !seemsWorse, spent
+            orderby !plan.HasNewCause, IsLeftToQuickerPlan(plan), !isDue, plan.Base.Count > 0, !seemsWorse, spent
             select new ComparisonTurn(plan, isBase);
         return turns.Except(running).FirstOrDefault();
     }
+
+    private bool IsLeftToQuickerPlan(PairedRuns plan) => _plans
+        .Where(other => other.Seconds < plan.Seconds && !other.IsDone)
+        .SelectMany(other => other.ListLikelyNewCauses())
+        .Any(cause => cause.IsShownBy(plan.Candidate[0]) && IsWidespread(cause));
+
+    private bool IsWidespread(SoughtCause cause) =>
+        _plans.Count(plan => cause.IsShownBy(plan.Candidate[0])) >= WidespreadPlans
+        && !_plans.Exists(plan => plan.Base.Any(cause.IsShownBy));
 }

@@ -114,6 +114,13 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     public bool MayRunAhead(bool isBase) => !LacksRepeats && Open.Any()
         && (isBase ? _base.Count <= Pairs : _base.Count + (Open.Any(IsLate) ? 1 : 0) > Pairs);
 
+    /// <summary>
+    /// Lists the undecided, unaccepted causes that every candidate run shows, and whose trigger the base has reached.
+    /// </summary>
+    public IEnumerable<SoughtCause> ListLikelyNewCauses() => Open.Where(question => !question.Seen.IsAccepted)
+        .Select(question => question.Cause)
+        .Where(cause => _candidate.TrueForAll(cause.IsShownBy) && _base.Exists(cause.Counts));
+
     public void Add(RunSample run, bool isBase)
     {
         if (isBase)
