@@ -204,9 +204,10 @@ internal sealed class LifeComparisonTests
     {
         var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-12")] };
         var crashed = new LifeOutcome { HasCrashed = true }.Add(LifeOutcome.Status, "exits: panic: nil map");
+        var old = new LifeOutcome().Add(LifeOutcome.Status, before);
         var life = Life.Parse("lone, bootstrap, delete sidecar+log");
 
-        Assert.That(bugs.IsOutcomeOfFix(new(life, new LifeOutcome().Add(LifeOutcome.Status, before), crashed)), Is.False);
+        Assert.That(bugs.IsOutcomeOfFix(new(life, old, crashed)), Is.False);
     }
 
     [TestCase(LifeViolations.ClearLog, "U-18 is back")]
