@@ -9,14 +9,12 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 /// <summary>Reads the rows of one Redis key, as elastickv and the reference node lay them out.</summary>
-internal sealed class RedisRows
+/// <param name="rows">The key's live rows, in order.</param>
+internal sealed class RedisRows(IEnumerable<KeyValuePair<string, byte[]>> rows, PaddingRemover removePadding)
 {
     private const int Number = sizeof(long);
 
-    private readonly ILookup<(RowFamily Family, string? Type), (string Name, byte[] Value)> _rows;
-
-    /// <param name="rows">The key's live rows, in order.</param>
-    public RedisRows(IEnumerable<KeyValuePair<string, byte[]>> rows) => _rows = rows
+    private readonly ILookup<(RowFamily Family, string? Type), (string Name, byte[] Value)> _rows = rows
         .Select(row => (Key: RowKey.Parse(row.Key), row.Value))
         .ToLookup(row => (row.Key.Family, row.Key.Layout?.Type), row => (row.Key.Split().Part, row.Value));
 
@@ -33,15 +31,16 @@ internal sealed class RedisRows
         .. new[]
         {
             ReadString(), ReadList(),
-            ReadElements(
-                RedisEntry.Hash, RowFamily.HashField, row => [Decode(row.Name), Encoding.UTF8.GetString(row.Value)]),
+            ReadElements(RedisEntry.Hash, RowFamily.HashField, row => [Decode(row.Name), Decode(row.Value)]),
             ReadElements(RedisEntry.Set, RowFamily.SetMember, row => [Decode(row.Name)]),
             ReadSortedSet(),
             ReadWhole(RedisEntry.Hash, "\0RH\u0001"u8, all =>
-                all.Messages(1).Select(one => new[] { one.Text(1), one.Text(2) })),
-            ReadWhole(RedisEntry.Set, "\0RS\u0001"u8, all => all.Texts(1).Select(member => new[] { member })),
-            ReadWhole(RedisEntry.SortedSet, "\0RZ\u0001"u8, all => all.Messages(1).Select(one =>
-                new[] { one.Text(1), FormatScore(BinaryPrimitives.ReverseEndianness(Read(one.Bytes(2), 0) ?? 0)) })),
+                all.Messages(1).Select(one => new[] { Decode(one.Bytes(1)), Decode(one.Bytes(2)) })),
+            ReadWhole(RedisEntry.Set, "\0RS\u0001"u8, all => all.All(1).Select(member => new[] { Decode(member) })),
+            ReadWhole(RedisEntry.SortedSet, "\0RZ\u0001"u8, all => all.Messages(1).Select(one => new[]
+            {
+                Decode(one.Bytes(1)), FormatScore(BinaryPrimitives.ReverseEndianness(Read(one.Bytes(2), 0) ?? 0)),
+            })),
             ReadStream(),
         }.OfType<StoredValue>(),
     ];
@@ -51,8 +50,6 @@ internal sealed class RedisRows
 
     private static long Read(string name, int field) =>
         Read(Encoding.Latin1.GetBytes(name), field) ?? throw StoredMessage.Unknown();
-
-    private static string Decode(string name) => Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(name));
 
     private static string FormatScore(long bits) => RedisNumbers.Format(BitConverter.Int64BitsToDouble(bits));
 
@@ -71,17 +68,22 @@ internal sealed class RedisRows
     }
 
     /// <summary>Decodes a stream entry in the reference node's format of length-prefixed fields.</summary>
-    private static List<string> SplitFields(ReadOnlySpan<byte> rest)
+    private static List<byte[]> SplitFields(ReadOnlySpan<byte> rest)
     {
-        var fields = new List<string>();
+        var fields = new List<byte[]>();
         while (BinaryPrimitives.TryReadUInt32BigEndian(rest, out var length) && length <= rest.Length - sizeof(int))
         {
-            fields.Add(Encoding.UTF8.GetString(rest.Slice(sizeof(int), (int)length)));
+            fields.Add(rest.Slice(sizeof(int), (int)length).ToArray());
             rest = rest[(sizeof(int) + (int)length)..];
         }
 
         return fields;
     }
+
+    /// <summary>Decodes a client's bytes as the history has them. Padding need not be text, so it goes first.</summary>
+    private string Decode(byte[] stored) => Encoding.UTF8.GetString(removePadding(stored).Span);
+
+    private string Decode(string name) => Decode(Encoding.Latin1.GetBytes(name));
 
     private byte[]? Find(RowFamily family, string type = "") => _rows[(family, type)].FirstOrDefault().Value;
 
@@ -96,8 +98,7 @@ internal sealed class RedisRows
         if (Find(RowFamily.RedisString) is not { } body)
             return null;
         var hasHeader = StringValue.TryValue(body, out var text);
-        var entry =
-            new RedisEntry(RedisEntry.Text, RedisReply.Of([Encoding.UTF8.GetString(hasHeader ? text : body)]).Value);
+        var entry = new RedisEntry(RedisEntry.Text, RedisReply.Of([Decode(hasHeader ? text.ToArray() : body)]).Value);
         var deadline = hasHeader ? Read(body.AsSpan(3..^text.Length), 0) ?? 0 : (long?)null;
         return new StoredValue(entry, 1, 1) { Deadline = deadline };
     }
@@ -109,7 +110,7 @@ internal sealed class RedisRows
         var (head, length) = (Sum(RedisEntry.List, 0, 0), Sum(RedisEntry.List, 2, 1));
         var items = _rows[(RowFamily.ListItem, RedisEntry.List)].ToLookup(
             row => unchecked((Read(row.Name, 0) ^ long.MinValue) - head) is var at && at >= 0 && at < length,
-            row => Encoding.UTF8.GetString(row.Value));
+            row => Decode(row.Value));
         var entry = new RedisEntry(RedisEntry.List, RedisReply.Of(items[true]).Value);
         return new StoredValue(entry, entry.Items.Count, length)
         {
@@ -156,10 +157,10 @@ internal sealed class RedisRows
     {
         var plain = _rows[(RowFamily.StreamEntry, RowLayout.PlainStream)].ToList();
         var entries = _rows[(RowFamily.StreamEntry, RedisEntry.Stream)]
-            .Select(row => (row.Name, Fields: new StoredMessage(row.Value, "\0RXE\u0001"u8).Texts(2).ToList()))
+            .Select(row => (row.Name, Fields: new StoredMessage(row.Value, "\0RXE\u0001"u8).All(2).ToList()))
             .Concat(plain.Select(row => (row.Name, Fields: SplitFields(row.Value))))
-            .Select(row =>
-                OperationValue.Of(FormatId(Read(row.Name, 0), Read(row.Name, 1)), RedisReply.Of(row.Fields).Value))
+            .Select(row => OperationValue.Of(
+                FormatId(Read(row.Name, 0), Read(row.Name, 1)), RedisReply.Of(row.Fields.Select(Decode)).Value))
             .ToList();
         var header = Find(RowFamily.Header, RedisEntry.Stream);
         if (header is null && entries.Count == 0)

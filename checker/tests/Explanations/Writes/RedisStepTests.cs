@@ -171,6 +171,6 @@ public sealed class RedisStepTests
             .ConvertAll(one => one with { Time = RunSketch.At(60) });
         return new RedisRowModel(
             CallTable.Pair(new History(history)), new(LogProofs.Read(timed.ToEvidence()), long.MaxValue),
-            RunSketch.At(100));
+            RunSketch.At(100), timed.RemovePadding);
     }
 }

@@ -38,7 +38,7 @@ public sealed class ReplayedCutTests
         var (log, clock) = (CommitIndex.Of(evidence), new NodeClock(LogProofs.Read(evidence), long.MaxValue));
         var blamed =
             from calls in CallTable.Pair(evidence.Run.History).GroupBy(call => call.Key!, StringComparer.Ordinal)
-            let model = new RedisRowModel(calls, clock, long.MaxValue)
+            let model = new RedisRowModel(calls, clock, long.MaxValue, stored => stored)
             let commits = new KeyCommits(log, model, log.CommitsOf(calls.Key)!) { IsListed = _ => false }
             from place in new StepSearch(commits, model.Steps).Run(CancellationToken.None)
             where !place.Faults.IsEmpty

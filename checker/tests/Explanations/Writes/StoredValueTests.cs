@@ -49,7 +49,7 @@ public sealed class StoredValueTests
         Layouts.Select(layout =>
         {
             var rows = RowSet.Empty.With(new LoggedRun().Entry(1, 2, [.. layout.Rows, "other="]).Log[0].Rows);
-            var key = new StoredKey(new RedisRows(rows["k"]), _ => TimeRange.Any);
+            var key = new StoredKey(new RedisRows(rows["k"], stored => stored), _ => TimeRange.Any);
             return key.IsLegal ? $"{key}" : $"damaged: {key}";
         }).ToList(),
         Is.EqualTo(Layouts.Select(layout => layout.Meaning)));

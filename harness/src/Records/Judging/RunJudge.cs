@@ -190,6 +190,7 @@ public static class RunJudge
         Outputs = StoredDisks.ListOutputs(run),
         ServiceToken = run.ServiceToken,
         Canaries = workload.Canaries(run.History),
+        RemovePadding = workload.RemovePadding,
         PhasesReached = Phase.ListReached(run.Timeline),
         Kek = run.Kek,
         NextKek = run.NextKek,

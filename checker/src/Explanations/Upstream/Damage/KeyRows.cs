@@ -99,7 +99,7 @@ internal sealed class KeyRows
         foreach (var owner in state.ClientKeys)
         {
             var rows = state[owner].Select(row => new Mutation(row.Key, row.Value)).ToList();
-            var values = new RedisRows(state[owner]).ReadValues();
+            var values = new RedisRows(state[owner], _log.RemovePadding).ReadValues();
             var numbers = rows.Select(RowValues.NumberIn).OfType<long>().Select(RedisNumbers.Format).ToList();
             var canaries = rows.SelectMany(row => _log.MarkedIn(RowValues.ContentOf(row))).ToList();
             held.AddRange([owner, .. numbers, .. canaries, .. rows.Select(row => RowName.Of(row).Part)]);

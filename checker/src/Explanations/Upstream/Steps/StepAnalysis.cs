@@ -93,7 +93,8 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             let rows = Store(
                 one => one.Timestamp <= place.Commit!.Timestamp || Log.SpanOf(one).Before <= attempt.Invocation.Index)
             from owner in RedisKeys.Of(attempt).Where(place.Commit!.ClientKeys.Contains)
-            select new StoredKey(new RedisRows(rows[owner]), Clock.ToRunTime)).Any(stored => !stored.IsLegal);
+            select new StoredKey(new RedisRows(rows[owner], evidence.Run.RemovePadding), Clock.ToRunTime))
+            .Any(stored => !stored.IsLegal);
 
         RowSet Store(Func<LoggedCommit, bool> counts) =>
             Log.CommitsOf(key)!.Where(counts).Aggregate(RowSet.Empty, (all, one) => all.With(one.Stored));
@@ -164,7 +165,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             if (Log.CommitsOf(key) is not { } commits)
                 return null;
             IRowModel rows = model == RedisHistory.ModelName
-                ? new RedisRowModel(Calls[key], Clock, _clocksUntil)
+                ? new RedisRowModel(Calls[key], Clock, _clocksUntil, evidence.Run.RemovePadding)
                 : Log.HasTables
                     ? new DynamoRowModel(Calls[key], Log.Replay.Groups.Count > 1)
                     : throw StoredMessage.Unknown();

@@ -23,7 +23,7 @@ internal sealed class LoggedWrites
 
     public LoggedWrites(RunRecord run, List<Attempt> attempts, LogReplay replay)
     {
-        (Replay, Canaries) = (replay, run.Canaries);
+        (Replay, Canaries, RemovePadding) = (replay, run.Canaries, run.RemovePadding);
         _sample = run.Canaries.FirstOrDefault()?.Value ?? default;
         _writers = run.Canaries
             .Join(attempts, canary => canary.Operation, attempt => attempt.Invocation.Index, (canary, attempt) =>
@@ -50,6 +50,8 @@ internal sealed class LoggedWrites
     public LogReplay Replay { get; }
 
     public IReadOnlyList<Canary> Canaries { get; }
+
+    public PaddingRemover RemovePadding { get; }
 
     /// <summary>The versions that hold each canary, in log order.</summary>
     public ILookup<string, RowVersion> Versions => _versions;

@@ -15,11 +15,12 @@ internal sealed class RedisRowModel : IRowModel
     private readonly Dictionary<object, StoredKey> _keys = new(ReferenceEqualityComparer.Instance);
     private readonly NodeClock _clock;
     private readonly long _clocksUntil;
+    private readonly PaddingRemover _removePadding;
 
     /// <exception cref="NotSupportedException">The model does not cover a command.</exception>
-    public RedisRowModel(IEnumerable<Call> calls, NodeClock clock, long clocksUntil)
+    public RedisRowModel(IEnumerable<Call> calls, NodeClock clock, long clocksUntil, PaddingRemover removePadding)
     {
-        (_clock, _clocksUntil) = (clock, clocksUntil);
+        (_clock, _clocksUntil, _removePadding) = (clock, clocksUntil, removePadding);
         var parsed = calls.Select(call => RedisCall.Parse(call, clocksUntil)).Where(call => call.Matters).ToList();
         if (parsed.Exists(
             call => call.IsMalformed || call.Commands.Any(command => !command.IsCovered || command.IsFlush)))
@@ -38,7 +39,7 @@ internal sealed class RedisRowModel : IRowModel
     public IReadOnlyList<ClientStep> Steps { get; }
 
     public StoredKey Read(RowSet rows, string owner) => _keys.GetValueOrDefault(rows[owner])
-        ?? (_keys[rows[owner]] = new StoredKey(new RedisRows(rows[owner]), _clock.ToRunTime));
+        ?? (_keys[rows[owner]] = new StoredKey(new RedisRows(rows[owner], _removePadding), _clock.ToRunTime));
 
     public bool IsInvisible(RowSet before, RowSet after, long time)
     {
