@@ -111,7 +111,7 @@ runs:
         INPUT_REPOSITORY: ${{ inputs.repository }}
       run: '"$GITHUB_ACTION_PATH/.github/action/download"'
     - if: steps.download.outputs.found != 'true'
-      uses: actions/setup-dotnet@v4
+      uses: actions/setup-dotnet@v5
       with:
         dotnet-version: 10.0.x
     - if: steps.download.outputs.found != 'true'
@@ -140,19 +140,19 @@ runs:
       run: echo "names=$KEY_SERVICES${KEY_SERVICES:+${REFEREE:+ }}$REFEREE" >>"$GITHUB_OUTPUT"
     - id: tools
       if: steps.packages.outputs.names
-      uses: mamba-org/setup-micromamba@v2
+      uses: mamba-org/setup-micromamba@v3
       with:
         environment-name: elastickv-jepsen
         create-args: --override-channels -c conda-forge ${{ steps.packages.outputs.names }}
         init-shell: none
     - if: inputs.registry-password
-      uses: docker/login-action@v3
+      uses: docker/login-action@v4
       with:
         registry: ${{ inputs.registry }}
         username: ${{ inputs.registry-username }}
         password: ${{ inputs.registry-password }}
     - if: inputs.merge
-      uses: actions/download-artifact@v4
+      uses: actions/download-artifact@v7
       with:
         pattern: ${{ inputs.merge }}
         path: ${{ runner.temp }}/jepsen-shards
@@ -204,7 +204,7 @@ runs:
         INPUT_MERGE: ${{ inputs.merge }}
       run: '"$GITHUB_ACTION_PATH/.github/action/as-root" collect'
     - if: always()
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: ${{ runner.temp }}/jepsen-upload

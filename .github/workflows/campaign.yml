@@ -172,7 +172,7 @@ jobs:
         run: echo "list=[$(seq -s, "$SHARDS")]" >>"$GITHUB_OUTPUT"
       - id: source
         if: inputs.source && !inputs.image && !inputs.binary && !inputs.instrument
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           repository: ${{ inputs.source }}
           ref: ${{ inputs.commit }}
@@ -189,7 +189,7 @@ jobs:
         run: echo "parent=$(git cat-file commit HEAD | sed -n '2s/^parent //p')" >>"$GITHUB_OUTPUT"
       - id: base
         if: steps.source.outputs.commit && !inputs.against && github.event.pull_request.base.repo.full_name == inputs.source
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           repository: ${{ inputs.source }}
           ref: ${{ steps.merge.outputs.parent || github.event.pull_request.base.sha }}
@@ -206,7 +206,7 @@ jobs:
         name: Save the images
         run: docker save -o "$RUNNER_TEMP/image.tar" elastickv
       - if: steps.source.outputs.commit
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ inputs.name }}-image
           path: ${{ runner.temp }}/image.tar
@@ -220,12 +220,12 @@ jobs:
       matrix:
         shard: ${{ fromJSON(needs.prepare.outputs.shards) }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: ${{ inputs.diff && '0' || '2' }}
           persist-credentials: false
       - name: Check out the suite at this workflow's own commit
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           repository: ${{ inputs.suite || job.workflow_repository }}
           ref: ${{ job.workflow_sha }}
@@ -233,11 +233,11 @@ jobs:
           path: .elastickv-jepsen
           persist-credentials: false
       - if: inputs.artifact
-        uses: actions/download-artifact@v4
+        uses: actions/download-artifact@v7
         with:
           name: ${{ inputs.artifact }}
       - if: needs.prepare.outputs.commit
-        uses: actions/download-artifact@v4
+        uses: actions/download-artifact@v7
         with:
           name: ${{ inputs.name }}-image
           path: ${{ runner.temp }}
@@ -245,7 +245,7 @@ jobs:
         name: Load the node's image
         run: docker load -i "$RUNNER_TEMP/image.tar"
       - if: inputs.instrument
-        uses: actions/setup-go@v5
+        uses: actions/setup-go@v7
         with:
           go-version-file: ${{ inputs.instrument }}/go.mod
       - id: base
@@ -257,7 +257,7 @@ jobs:
       # A commit of the main branch is compared with itself, and so fills the cache of the pull requests on top of it.
       - if: inputs.against == 'self' || steps.base.outputs.commit || needs.prepare.outputs.base
         name: Keep the results and answers of the base
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           path: jepsen-store/base-results
           key: >-
@@ -267,7 +267,7 @@ jobs:
       - id: previous
         if: inputs.campaign == 'nightly'
         name: Restore the previous result
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v6
         with:
           path: jepsen-previous
           key: ${{ inputs.name }}-result-${{ github.run_id }}-${{ github.run_attempt }}
@@ -322,11 +322,11 @@ jobs:
     outputs:
       verdict: ${{ steps.merge.outputs.verdict }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Check out the suite at this workflow's own commit
-        uses: actions/checkout@v4
+        uses: actions/checkout@v7
         with:
           repository: ${{ inputs.suite || job.workflow_repository }}
           ref: ${{ job.workflow_sha }}
@@ -334,12 +334,12 @@ jobs:
           path: .elastickv-jepsen
           persist-credentials: false
       - if: inputs.artifact && inputs.baseline
-        uses: actions/download-artifact@v4
+        uses: actions/download-artifact@v7
         with:
           name: ${{ inputs.artifact }}
       - id: previous
         name: Restore the previous result
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v6
         with:
           path: jepsen-previous
           key: ${{ inputs.name }}-result-${{ github.run_id }}-${{ github.run_attempt }}
@@ -358,7 +358,7 @@ jobs:
         name: Keep this result as the next baseline
         run: rm -rf jepsen-previous && mv jepsen-merged jepsen-previous
       - if: ${{ !cancelled() && steps.keep.outcome == 'success' }}
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v6
         with:
           path: jepsen-previous
           key: ${{ steps.previous.outputs.cache-primary-key }}

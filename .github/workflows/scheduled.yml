@@ -28,8 +28,8 @@ jobs:
       matrix:
         part: [trouble, upstream-like, topologies, install, defects, points, signals, compatibility, thorough]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq debootstrap
@@ -37,7 +37,7 @@ jobs:
         env:
           PART: ${{ matrix.part }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.part }}
           path: |
@@ -47,8 +47,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - run: dotnet restore Elastickv.Jepsen.sln -p:FailOnAdvisories=true -p:NuGetAudit=true
@@ -56,14 +56,14 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       # A new sample each day, with enough time for a mutant to meet the recordings.
       - run: make mutants SAMPLE=150 PATIENCE=40 SEED="$GITHUB_RUN_NUMBER"
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: mutants
           path: |
@@ -75,8 +75,8 @@ jobs:
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - run: make install "PREFIX=$RUNNER_TEMP/suite"

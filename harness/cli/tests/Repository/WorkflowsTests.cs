@@ -47,6 +47,16 @@ internal sealed class WorkflowsTests
         }
     }
 
+    /// <summary>Tools that update workflows do not see the template of <c>init</c>.</summary>
+    [Test]
+    public void Init_and_the_workflows_use_one_version_of_each_action()
+    {
+        var texts = Files.Select(File.ReadAllText).Append(WorkflowTemplate.Format("o/r", "main", WorkflowTemplate.Names));
+        var actions = texts.SelectMany(text => Matches(text, @"uses: (?<found>\S+@v\d+)")).Distinct();
+
+        Assert.That(actions.Select(action => action.Split('@')[0]), Is.Unique.And.Contains("actions/setup-go"));
+    }
+
     /// <summary>The copy has the action where campaign.yml checks it out, so that its inputs are checked, too.</summary>
     [TestCase(null, null, null)]
     [TestCase("matrix.shard", "matrix.shart", "\"shart\" is not defined")]

@@ -23,10 +23,10 @@ internal static class WorkflowTemplate
             if: {OnChange}
             runs-on: ubuntu-latest
             steps:
-              - uses: actions/checkout@v4
+              - uses: actions/checkout@v7
                 with:
                   persist-credentials: false
-              - uses: actions/setup-go@v5
+              - uses: actions/setup-go@v7
                 with:
                   go-version-file: go.mod
               - uses: {suite}@{revision}
