@@ -70,7 +70,8 @@ internal sealed class Life
         var steps = text.Split(',', StringSplitOptions.TrimEntries);
         return Worlds.Contains(steps[0])
             ? steps.Skip(1).Aggregate(new Life(null, LifeSteps.Find(steps[0]), null), (life, step) => life.Then(step))
-            : throw new FormatException($"a life cannot begin with '{steps[0]}': use {string.Join(", ", Worlds)}");
+            : throw new FormatException(
+                $"a life cannot begin with {LifeSyntax.Quote(steps[0])}: use {string.Join(", ", Worlds)}");
     }
 
     public Life Then(LifeStep step, int? from = null) => new(this, step, from);
@@ -90,7 +91,9 @@ internal sealed class Life
             { Verb: "undo" } when Fault is null => "put it after a step that deletes or replaces files",
             _ => null,
         };
-        return remedy is null ? Then(step, from) : throw new FormatException($"'{text}' does not fit here: {remedy}");
+        return remedy is null
+            ? Then(step, from)
+            : throw new FormatException($"{LifeSyntax.Quote(text)} does not fit here: {remedy}");
     }
 
     /// <summary>

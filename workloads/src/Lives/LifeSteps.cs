@@ -22,7 +22,8 @@ internal static class LifeSteps
 
     /// <exception cref="FormatException">There is no such step.</exception>
     public static LifeStep Find(string name) => All.FirstOrDefault(step => step.Name == name)
-        ?? throw new FormatException($"'{name}' is not a step of a life: see the table in docs/lives.md");
+        ?? throw new FormatException(LifeSyntax.DescribeUnknownStep(
+            name, [.. All.Select(step => step.Name).Except(Life.Worlds, StringComparer.Ordinal)]));
 
     private static IEnumerable<LifeStep> ListKeyChanges() => new LifeStep[]
     {

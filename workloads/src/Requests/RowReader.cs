@@ -12,6 +12,7 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
     public const string InMulti = "in-multi", InScript = "in-script", HalfClose = "half-close", Exactly = "exactly";
 
     private const int MaxSleep = 10_000, MaxRepeats = 10_000, MaxConnections = 9, MaxQuoted = 60;
+    private const int MaxOperation = 300;
 
     /// <summary>The last transaction id assigned. Negative, to avoid the ids of randomly generated batches.</summary>
     private int _batch;
@@ -103,13 +104,16 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
             warn($"{(hasTilde ? "~" : "maybe")} means nothing here: list the error among the right replies");
         else if (right.Count > 0 && mayFail)
             right.Add("""{"error":""}""");
-        return new(table, parts[0], ParseRace(parts[0]))
+        var row = new RequestRow(table, parts[0], ParseRace(parts[0]))
         {
             Right = right,
             Wrong = replies is [_, var wrong] ? ParsePattern(wrong) : null,
             MayFail = hasTilde || mayFail,
             IsExact = isExact,
         };
+        if (table.Protocol == RequestTable.Admin)
+            AdminRow.CheckExpectations(row);
+        return row;
     }
 
     private List<List<Request>> ParseRace(string text)
@@ -143,7 +147,7 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
     private Request ParseRequest(string text, bool isReproduction)
     {
         var (operation, arguments) = TableReader.SplitWord(Variables.Resolve(Requote(text)));
-        if (operation is ""
+        if (operation.Length is 0 or > MaxOperation
             || !operation.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or ':' or '_'))
             throw new FormatException("the row has no operation: begin it with one, such as GET or PutItem");
         var request = new Request(operation, arguments);

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
@@ -15,9 +16,12 @@ internal sealed partial class TableReader
 
     private const string NoSection = "the row has no section: write section NAME above";
 
-    private static readonly Lazy<HashSet<string>> RedisCommands = new(() => ReadShipped().Tables
-        .Where(table => table.Protocol == RequestTable.Redis).SelectMany(table => table.Sections.Values)
-        .SelectMany(section => section.Rows, (_, row) => row.Operation).ToHashSet(StringComparer.OrdinalIgnoreCase));
+    /// <summary>The protocols whose shipped tables have each operation.</summary>
+    private static readonly Lazy<ILookup<string, string>> ProtocolsByOperation = new(() => ReadShipped().Tables
+        .SelectMany(
+            table => table.Sections.Values.SelectMany(section => section.Rows),
+            (table, row) => (row.Operation, table.Protocol))
+        .Distinct().ToLookup(one => one.Operation, one => one.Protocol, StringComparer.OrdinalIgnoreCase));
 
     private readonly Dictionary<string, RowReader> _readers = new(StringComparer.Ordinal);
     private readonly HashSet<string> _warnings = new(StringComparer.Ordinal);
@@ -94,7 +98,7 @@ internal sealed partial class TableReader
     /// <exception cref="MalformedInputException">A line is wrong.</exception>
     public List<RequestRow> ReadReproduction(string source, string text, Func<string, string, bool> takeSetting)
     {
-        var rows = new List<RequestRow>();
+        var (rows, namesProtocol) = (new List<RequestRow>(), false);
         BeginProtocol(RequestTable.Redis);
         foreach (var (number, line) in TableLines.Read(text.Replace('\t', ' '), isKeyword: null, CheckContinued))
             Locate(source, number, () => Read(number, line));
@@ -102,7 +106,8 @@ internal sealed partial class TableReader
 
         void CheckContinued(int number, string word)
         {
-            if (word is not ("or" or "not") && word.All(char.IsAsciiLetter) && RedisCommands.Value.Contains(word))
+            if (word is not ("or" or "not") && word.All(char.IsAsciiLetter)
+                && ProtocolsByOperation.Value[word].Contains(RequestTable.Redis, StringComparer.Ordinal))
             {
                 _warnings.Add($"{source}:{number}: {word} is sent as an argument of the line above: "
                     + "remove its indentation if it is a command");
@@ -112,6 +117,7 @@ internal sealed partial class TableReader
         void Read(int number, string line)
         {
             var (word, rest) = SplitWord(line);
+            namesProtocol |= word == "protocol";
 
             // Redis has the commands keys and sort, which name a key.
             var isMask = TableStatement.Masks.Contains(word) && rest.AsSpan().IndexOfAny("$*=\"") < 0;
@@ -122,7 +128,7 @@ internal sealed partial class TableReader
             else if (word is "section" or "first" or "any" or "last" or "race" or "case" or "then")
                 throw new FormatException($"{word} belongs in a table: leave it out, or give the file to --requests");
             else if (!takeSetting(word, rest))
-                rows.AddRange(ReadRows(line, isReproduction: true));
+                rows.AddRange(ReadRows(line, isReproduction: true).Select(row => namesProtocol ? row : CheckRedis(row)));
         }
     }
 
@@ -145,6 +151,20 @@ internal sealed partial class TableReader
         return rows.Select((one, at) => at < MaxRowsPerLine && depth <= MaxAlternations
             ? one
             : throw new FormatException($"the line makes over {MaxRowsPerLine} rows: draw some parts with let"));
+    }
+
+    /// <summary>Refuses another protocol's request, which would go to Redis only because that is the default.</summary>
+    private static RequestRow CheckRedis(RequestRow row)
+    {
+        var request = row.Sides[0][0];
+        var operation = request.Operation.Split(':')[0];
+        string[] protocols = AdminRow.IsClusterStep(operation) ? [RequestTable.Admin]
+            : request.Arguments.StartsWith('{') ? [.. ProtocolsByOperation.Value[operation]]
+            : [];
+        if (protocols is [] || protocols.Contains(RequestTable.Redis))
+            return row;
+        var lines = string.Join(" or ", protocols.Select(name => $"\"protocol {name}\""));
+        throw new FormatException($"{operation} is not a Redis command: add {lines} above it");
     }
 
     private void AddResource(string name)

@@ -21,6 +21,9 @@ internal static partial class AdminRow
 
     public static bool IsCall(Request row) => row.Operation.Contains('.', StringComparison.Ordinal);
 
+    public static bool IsClusterStep(string operation) =>
+        operation is Start or Step or Rollout or Lead or Kill or Restart or Join;
+
     public static bool BeginsLife(Request row) => row.Operation == Start && Life.Worlds.Contains(row.Arguments);
 
     /// <summary>
@@ -37,6 +40,18 @@ internal static partial class AdminRow
         (_, null) => null,
         _ => throw new FormatException($"{row.Operation} is not a step of a life: use STEP, or START 1 1"),
     };
+
+    /// <exception cref="FormatException">A step of a life expects something that no outcome has.</exception>
+    public static void CheckExpectations(RequestRow row)
+    {
+        if (row.Sides[0][0].Operation != Step && !BeginsLife(row.Sides[0][0]))
+            return;
+        foreach (var pattern in row.Right.Append(row.Wrong).OfType<string>())
+        {
+            if (ReplyJson.Parse(Placeholders.Replace(pattern, _ => "1")) is JsonObject expected)
+                LifeSyntax.CheckExpectation(expected, ReplyJson.Error, "no-answer");
+        }
+    }
 
     public static bool IsRead(Request row) => Read.IsMatch(row.Operation);
 
