@@ -71,19 +71,42 @@ internal sealed partial class InitCommand
         var jobs = ReadJobs(parsed);
         if (parsed.GetValue(_workflow) is { } suite)
             files.Add((WorkflowTemplate.Path, FormatWorkflow(suite, jobs)));
+        var hasWritten = false;
         foreach (var (name, text) in files)
         {
             var isWritten = TryCreate(Path.Combine(folder, name), text);
+            hasWritten |= isWritten;
             output.WriteLine(isWritten ? $"wrote {name}" : $"kept  {name}: it exists");
-            foreach (var line in isWritten && name == WorkflowTemplate.Path ? WorkflowTemplate.ListCosts(jobs) : [])
+            foreach (var line in name == WorkflowTemplate.Path ? DescribeWorkflow(parsed, jobs, isWritten) : [])
                 output.WriteLine($"      {line}");
         }
 
         var build = isNew && image is null && !File.Exists(Path.Combine(folder, binary))
             ? $"go build -o {ShellWords.Quote(binary)} . && "
             : "";
-        output.WriteLine($"Commit these files. Next: {build}{Executable.Name} rollout");
+        output.WriteLine(
+            hasWritten ? $"Commit these files. Next: {build}{Executable.Name} rollout" : "Nothing was changed.");
         return ExitCode.Valid;
+    }
+
+    /// <summary>Lists what the workflow's jobs cost, and the command that chooses other jobs.</summary>
+    private string[] DescribeWorkflow(ParseResult parsed, ImmutableArray<string> jobs, bool isWritten)
+    {
+        var folder = parsed.GetRequiredValue(_folder);
+        var (path, init) = folder is "."
+            ? (WorkflowTemplate.Path, "init")
+            : (Path.Combine(folder, WorkflowTemplate.Path), $"init {ShellWords.Quote(folder)}");
+        var replace =
+            $"  rm {ShellWords.Quote(path)} && {Executable.Name} {init} --workflow {parsed.GetValue(_workflow)} --jobs";
+        if (!isWritten)
+            return ["To change its jobs, replace it, which discards your edits:", $"{replace} {string.Join(',', jobs)}"];
+
+        var costs = WorkflowTemplate.ListCosts(jobs);
+        if (parsed.GetValue(_jobs) is null)
+            return ["To begin with one short job instead:", $"{replace} fixed", .. costs];
+        return WorkflowTemplate.Names.FirstOrDefault(name => !jobs.Contains(name)) is { } next
+            ? [.. costs, "To add a job later:", $"{replace} {string.Join(',', jobs.Add(next))}"]
+            : [.. costs];
     }
 
     private static string MakePortable(string binary, string folder) =>

@@ -98,6 +98,26 @@ public sealed class ProjectFileTests : IDisposable
     }
 
     [Test]
+    public async Task Init_writes_every_job_and_prints_the_commands_that_choose_others()
+    {
+        var path = Path.Combine(_folder, WorkflowTemplate.Path);
+        string[] init = ["init", _folder, "--workflow", "o/r@v1"];
+        var small = $"{string.Join(' ', init)} --jobs fixed";
+
+        var first = await CommandLineRun.OfAsync(init);
+        var repeated = await CommandLineRun.OfAsync([.. init, "--jobs", "fixed"]);
+        var kept = await File.ReadAllTextAsync(path);
+        File.Delete(path);
+        var replaced = await CommandLineRun.OfAsync([.. init, "--jobs", "fixed"]);
+
+        Assert.That(kept, Is.EqualTo(WorkflowTemplate.Format("o/r", "v1", WorkflowTemplate.Names)));
+        Assert.That(first.Output.Split("runner minutes")[0], Does.Contain($"rm {path} && ").And.Contain(small));
+        Assert.That(repeated.Output, Does.Contain(small).And.Not.Contain("Commit"));
+        Assert.That(replaced.Output, Does.Contain($"{small},pull-request").And.Contain("Commit"));
+        Assert.That(await File.ReadAllTextAsync(path), Is.EqualTo(WorkflowTemplate.Format("o/r", "v1", ["fixed"])));
+    }
+
+    [Test]
     public async Task Init_writes_nothing_for_bad_input()
     {
         (await CommandLineRun.OfAsync("init", _folder, "--workflow", "o/r@v1\nrun: x")).IsBadInput("OWNER/REPOSITORY");

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Cli.Launch.Projects;
 internal static class WorkflowTemplate
 {
     public const string Path = ".github/workflows/elastickv-jepsen.yml";
-    public const string DefaultJobs = "pull-request,nightly,gate";
+    public const string DefaultJobs = "fixed,pull-request,nightly,gate";
 
     private const string OnChange = "github.event_name == 'pull_request' || github.event_name == 'push'";
 
