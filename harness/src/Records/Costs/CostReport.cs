@@ -84,7 +84,7 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
         {
             BudgetStatus.Exceeded => $"{subject} slows the node down beyond the budget: ",
             BudgetStatus.Kept => $"{subject} keeps every budget: ",
-            _ => $"{subject} is not shown to exceed a budget; unknown: ",
+            _ => $"too noisy to judge whether {subject} stays within its budget: ",
         } + string.Join(", ", deciding);
     }
 

@@ -23,6 +23,10 @@ public sealed class CampaignCostTests
             Is.EqualTo(promise));
     }
 
+    [Test]
+    public void An_interval_that_includes_the_budget_is_called_noisy() =>
+        Assert.That(Measured(0.5, 1.5).Describe(), Does.StartWith("too noisy to judge").And.EndWith("(0.50-1.50)"));
+
     [TestCase(false, Verdict.Valid)]
     [TestCase(true, Verdict.Unknown)]
     public void A_measurement_that_failed_is_shown_and_counts_if_the_candidate_is_suspect(bool suspect, Verdict verdict)

@@ -86,6 +86,20 @@ public sealed class CampaignPageTests
         Assert.That(troubles, Is.Empty);
     }
 
+    [Test]
+    public async Task The_label_of_an_undecided_run_fits_its_column_in_a_wide_font()
+    {
+        await using var chromium = await Chromium.StartAsync();
+        var page = await chromium.OpenAsync([]);
+        await page.SetContentAsync(CampaignPage.Format(Gate(Verdict.Unknown)));
+        await page.AddStyleTagAsync(new() { Content = "body { font-family: 'DejaVu Sans', Verdana; }" });
+
+        var lines = await page.Locator("#undecided .label").First.EvaluateAsync<int>(
+            "label => Math.round(label.offsetHeight / parseFloat(getComputedStyle(label).lineHeight))");
+
+        Assert.That(lines, Is.EqualTo(1));
+    }
+
     private static CampaignResult Gate(Verdict verdict)
     {
         var run = CampaignSample.Run("random");
