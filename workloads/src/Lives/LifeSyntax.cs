@@ -48,7 +48,7 @@ internal static class LifeSyntax
 
         // An empty object matches every set of violations.
         if (violations is not JsonObject named || (named.Count == 0 && valid is null))
-            throw new FormatException("""no violation is named: write {"violations":{"NAME":null}} or {"valid":true}""");
+            throw new FormatException("""no violation is named: use {"violations":{"NAME":null}} or {"valid":true}""");
         CheckNames(named, "a violation", [.. LifeViolations.All.Select(one => one.Kind)]);
     }
 

@@ -99,7 +99,7 @@ internal sealed partial class InitCommand
         var replace =
             $"  rm {ShellWords.Quote(path)} && {Executable.Name} {init} --workflow {parsed.GetValue(_workflow)} --jobs";
         if (!isWritten)
-            return ["To change its jobs, replace it, which discards your edits:", $"{replace} {string.Join(',', jobs)}"];
+            return ["To change its jobs, replace it and any edits in it:", $"{replace} {string.Join(',', jobs)}"];
 
         var costs = WorkflowTemplate.ListCosts(jobs);
         if (parsed.GetValue(_jobs) is null)

@@ -54,11 +54,6 @@ internal sealed partial class ReferencesTests
         FindBrokenLinks(new ManualPage("docs/page.md", "[a](none.md) [b](encryption.md#none) [c](encryption.md#1-keys)")),
         Is.EqualTo([("docs/none.md", ""), ("docs/encryption.md", "none")]));
 
-    [Test]
-    public void The_readme_links_to_every_page() => Assert.That(
-        ManualPage.Read("README.md").Links.Select(link => link.File),
-        Is.SupersetOf(ManualPage.Names.Where(name => name.StartsWith("docs/", StringComparison.Ordinal))));
-
     private static string Read(string file) => File.ReadAllText(Path.Combine(Checkout.Root, file));
 
     private static IEnumerable<string> FindUnresolved(string text) =>

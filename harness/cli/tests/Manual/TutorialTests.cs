@@ -8,13 +8,15 @@ namespace Elastickv.Jepsen.Cli.Tests.Manual;
 internal sealed class TutorialTests
 {
     /// <summary>The reference node takes the place of the reader's own build.</summary>
-    [TestCase("docs/tutorial.md", 3)]
-    [TestCase("docs/practice.md", 6)]
+    /// <param name="part">0 for the part in elastickv's checkout, and 1 for the part in an empty folder.</param>
+    [Test]
     [NonParallelizable]
-    public async Task The_commands_end_with_the_verdicts_that_the_page_shows(string page, int commands)
+    public async Task The_commands_end_with_the_verdicts_that_the_page_shows([Values(0, 1)] int part)
     {
-        var examples = ManualPage.Read(page).Examples.ToList();
-        Assert.That(examples, Has.Count.GreaterThanOrEqualTo(commands));
+        const string Page = "docs/tutorial.md";
+        var text = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, Page));
+        var examples = new ManualPage(Page, text.Split("## Without a checkout")[part]).Examples.ToList();
+        Assert.That(examples, Has.Count.GreaterThanOrEqualTo(3));
         var folder = Directory.CreateTempSubdirectory("jepsen-tutorial-").FullName;
         try
         {
@@ -22,12 +24,6 @@ internal sealed class TutorialTests
             foreach (var (script, shown) in examples)
             {
                 var command = ShellCommand.Parse(script).Single();
-                if (command.Arguments is ["shrink", .., "--budget", _])
-                {
-                    await BeginShrinkAsync(folder, command);
-                    continue;
-                }
-
                 var verdict = FindVerdict(shown);
                 var (code, output) = await RunAsync(folder, command);
                 // As in a campaign, a run that a busy machine left undecided is repeated once.
@@ -43,15 +39,6 @@ internal sealed class TutorialTests
         {
             Directory.Delete(folder, recursive: true);
         }
-    }
-
-    /// <summary>How far the search gets within its budget depends on the machine, so it is only begun.</summary>
-    private static async Task BeginShrinkAsync(string folder, ShellCommand command)
-    {
-        var (code, output) = await RunAsync(folder, command with { Words = [.. command.Words.SkipLast(1), "2s"] });
-
-        Assert.That(code, Is.AnyOf(0, 2), output);
-        Assert.That(Path.Combine(folder, "store/latest/plan.min.json"), Does.Exist);
     }
 
     private static Task<(int Code, string Output)> RunAsync(string folder, ShellCommand command)

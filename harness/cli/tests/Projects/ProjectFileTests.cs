@@ -102,7 +102,7 @@ public sealed class ProjectFileTests : IDisposable
     {
         var path = Path.Combine(_folder, WorkflowTemplate.Path);
         string[] init = ["init", _folder, "--workflow", "o/r@v1"];
-        var small = $"{string.Join(' ', init)} --jobs fixed";
+        var small = $"init '{_folder}' --workflow o/r@v1 --jobs fixed";
 
         var first = await CommandLineRun.OfAsync(init);
         var repeated = await CommandLineRun.OfAsync([.. init, "--jobs", "fixed"]);
@@ -111,7 +111,7 @@ public sealed class ProjectFileTests : IDisposable
         var replaced = await CommandLineRun.OfAsync([.. init, "--jobs", "fixed"]);
 
         Assert.That(kept, Is.EqualTo(WorkflowTemplate.Format("o/r", "v1", WorkflowTemplate.Names)));
-        Assert.That(first.Output.Split("runner minutes")[0], Does.Contain($"rm {path} && ").And.Contain(small));
+        Assert.That(first.Output.Split("runner minutes")[0], Does.Contain($"rm '{path}' && ").And.Contain(small));
         Assert.That(repeated.Output, Does.Contain(small).And.Not.Contain("Commit"));
         Assert.That(replaced.Output, Does.Contain($"{small},pull-request").And.Contain("Commit"));
         Assert.That(await File.ReadAllTextAsync(path), Is.EqualTo(WorkflowTemplate.Format("o/r", "v1", ["fixed"])));

@@ -51,7 +51,8 @@ internal sealed class WorkflowsTests
     [Test]
     public void Init_and_the_workflows_use_one_version_of_each_action()
     {
-        var texts = Files.Select(File.ReadAllText).Append(WorkflowTemplate.Format("o/r", "main", WorkflowTemplate.Names));
+        var texts = Files.Select(File.ReadAllText)
+            .Append(WorkflowTemplate.Format("o/r", "main", WorkflowTemplate.Names));
         var actions = texts.SelectMany(text => Matches(text, @"uses: (?<found>\S+@v\d+)")).Distinct();
 
         Assert.That(actions.Select(action => action.Split('@')[0]), Is.Unique.And.Contains("actions/setup-go"));

@@ -15,7 +15,8 @@ internal sealed class AgainstOptions
 
     private readonly Option<string?> _base = new(DriverRequest.AgainstOption)
     {
-        Description = "The base build. If a run has a violation, even a known one, its plan runs on both builds. "
+        Description = "The base build. If a run has a violation, its plan runs on both builds; the campaign "
+            + "pull-request does not repeat accepted bugs. "
             + "Exit codes: 1 the candidate is worse, 0 the base shows the same, 2 unknown.",
         HelpName = "BINARY|IMAGE",
     };
