@@ -98,7 +98,7 @@ internal sealed partial class TableReader
     /// <exception cref="MalformedInputException">A line is wrong.</exception>
     public List<RequestRow> ReadReproduction(string source, string text, Func<string, string, bool> takeSetting)
     {
-        var (rows, namesProtocol) = (new List<RequestRow>(), false);
+        var (rows, hasProtocol) = (new List<RequestRow>(), false);
         BeginProtocol(RequestTable.Redis);
         foreach (var (number, line) in TableLines.Read(text.Replace('\t', ' '), isKeyword: null, CheckContinued))
             Locate(source, number, () => Read(number, line));
@@ -117,7 +117,7 @@ internal sealed partial class TableReader
         void Read(int number, string line)
         {
             var (word, rest) = SplitWord(line);
-            namesProtocol |= word == "protocol";
+            hasProtocol |= word == "protocol";
 
             // Redis has the commands keys and sort, which name a key.
             var isMask = TableStatement.Masks.Contains(word) && rest.AsSpan().IndexOfAny("$*=\"") < 0;
@@ -128,7 +128,7 @@ internal sealed partial class TableReader
             else if (word is "section" or "first" or "any" or "last" or "race" or "case" or "then")
                 throw new FormatException($"{word} belongs in a table: leave it out, or give the file to --requests");
             else if (!takeSetting(word, rest))
-                rows.AddRange(ReadRows(line, isReproduction: true).Select(row => namesProtocol ? row : CheckRedis(row)));
+                rows.AddRange(ReadRows(line, isReproduction: true).Select(row => hasProtocol ? row : CheckRedis(row)));
         }
     }
 
