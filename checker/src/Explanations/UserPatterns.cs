@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -13,7 +14,8 @@ internal static class UserPatterns
 
     public static Regex Get(string pattern, RegexOptions options = RegexOptions.None) => Built.GetOrAdd(
         (pattern, options | RegexOptions.NonBacktracking),
-        key => new Regex(GoPattern.Translate(key.Pattern), key.Options, Regex.InfiniteMatchTimeout));
+        key => new Regex(
+            ProtobufSpaces.Widen(GoPattern.Translate(key.Pattern)), key.Options, Regex.InfiniteMatchTimeout));
 
     /// <summary>Checks whether a pattern is too broad, by testing it against two unrelated nonsense strings.</summary>
     public static bool MatchesAnything(string pattern) =>

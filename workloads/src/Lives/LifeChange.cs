@@ -76,6 +76,9 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             FormatOwn(Trial.Candidate, Trial.Base))
         {
             IsOfLife = true,
+            Life = IsViolation ? $"{Trial.Life}" : null,
+            Violation = IsViolation ? Fact : null,
+            Evidence = IsAdded ? Trial.Candidate.Evidence.Lines : [],
             Wrong = wrong,
             Returns = Returns,
             Approval = IsViolation ? null : ApprovedChanges.FormatLine(cause, old, now, $"{Protocol}: {cause}"),

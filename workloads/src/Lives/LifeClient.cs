@@ -30,14 +30,15 @@ internal sealed class LifeClient(LifeContext step)
             // The clock lease in a stored folder runs out, and a follower cannot renew it.
             var node = step.Subject.IsRunning && !isRetry ? step.Subject : step.Leader;
             var request = new RawPutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFrom(value) };
-            return LifeContext.AnswerAsync(
+            return AnswerAsync(
+                $"RawPut {key} on {node.Id}",
                 node.Ports[0].CallAsync("/RawKV/RawPut", request, RawPutResponse.Parser, step.Timeout, step.Stop));
         });
         await WriteAsync("SET", Text, async (key, value, _) =>
             await step.Leader.SendAsync([RespCommand.Of("SET", key).With(value)], step.Timeout, step.Stop) switch
             {
-                [] => LifeContext.NoAnswer,
-                [var reply, ..] => reply.IsOk ? LifeOutcome.Accepted : ErrorSignature.Of(reply.Text ?? ""),
+                [{ IsOk: true }, ..] => LifeOutcome.Accepted,
+                var replies => Fail($"SET {key} on {step.Leader.Id}", replies is [] ? null : replies[0].Text ?? ""),
             });
     }
 
@@ -49,7 +50,7 @@ internal sealed class LifeClient(LifeContext step)
         {
             var request = new RawGetRequest { Key = ByteString.CopyFromUtf8(written.Key) };
             var call = port.CallAsync("/RawKV/RawGet", request, RawGetResponse.Parser, step.Timeout, step.Stop);
-            if (IsAnswered("RawGet", await LifeContext.AnswerAsync(call)))
+            if (IsAnswered("RawGet", await AnswerAsync($"RawGet {written.Key}", call)))
                 Check(written, (await call).Value.Memory);
         }
 
@@ -60,7 +61,7 @@ internal sealed class LifeClient(LifeContext step)
             Limit = 1000,
         };
         var scan = port.CallAsync("/RawKV/RawScanAt", range, RawScanAtResponse.Parser, step.Timeout, step.Stop);
-        if (IsAnswered("RawScanAt", await LifeContext.AnswerAsync(scan)))
+        if (IsAnswered("RawScanAt", await AnswerAsync("RawScanAt", scan)))
         {
             var found = (await scan).Kv.ToLookup(one => one.Key.ToStringUtf8(), StringComparer.Ordinal);
             foreach (var written in byKind[true])
@@ -71,8 +72,9 @@ internal sealed class LifeClient(LifeContext step)
         var replies = commands is [] ? [] : await step.Subject.SendAsync(commands, step.Timeout, step.Stop);
         foreach (var (at, written) in byKind[false].Index())
         {
-            var answer = replies is [] ? LifeContext.NoAnswer
-                : replies[at].IsError ? ErrorSignature.Of(replies[at].Text!) : LifeOutcome.Accepted;
+            var answer = replies is [] || replies[at].IsError
+                ? Fail($"GET {written.Key}", replies is [] ? null : replies[at].Text)
+                : LifeOutcome.Accepted;
             if (IsAnswered("GET", answer))
                 Check(written, replies[at].Bytes);
         }
@@ -89,6 +91,21 @@ internal sealed class LifeClient(LifeContext step)
     }
 
     private static bool IsRaw(Canary written) => written.Key.StartsWith(Raw, StringComparison.Ordinal);
+
+    private async Task<string> AnswerAsync(string request, Task call)
+    {
+        var answer = await LifeContext.AnswerAsync(call);
+        if (call.Exception?.InnerException is { } error)
+            step.Outcome.Evidence.AddFailure(request, error.Message);
+        return answer;
+    }
+
+    /// <summary>Keeps a Redis error as evidence, and returns its signature. Null stands for no answer.</summary>
+    private string Fail(string request, string? error)
+    {
+        step.Outcome.Evidence.AddFailure(request, error ?? LifeContext.NoAnswer);
+        return error is null ? LifeContext.NoAnswer : ErrorSignature.Of(error);
+    }
 
     private async Task WriteAsync(string name, string prefix, Func<string, byte[], bool, Task<string>> send)
     {

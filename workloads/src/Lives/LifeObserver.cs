@@ -39,7 +39,20 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
             _outcome.Add(node == subject ? LifeOutcome.Status : LifeOutcome.Peer, DescribeStatus(node));
         _outcome.HasCrashed = _outcome.Exit is not null && subject.Exit is { } exit && ReadError(exit).IsCrash;
         _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, string.Join('\n', subject.Exit?.Output ?? [])));
-        return _outcome.Complete(step.Life);
+        if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0)
+            await AddLogsAsync();
+        return _outcome;
+    }
+
+    private async Task AddLogsAsync()
+    {
+        foreach (var node in step.Nodes.Where(node => node.IsInUse))
+        {
+            // The log of a node that has exited ends with a stack trace.
+            _outcome.Evidence.AddLog(node.Id, node.Exit is { } exit
+                ? [ReadError(exit).Text]
+                : await node.Node.ReadLogTailAsync(LifeEvidence.LogLines, step.Stop));
+        }
     }
 
     private static string DescribeStatus(LifeNode node) => node switch

@@ -35,6 +35,8 @@ internal sealed class LifeOutcome
     /// <summary>Whether a written value was decrypted from the disk, which proves that the disk check works.</summary>
     public bool HasDecryptedValue { get; set; }
 
+    public LifeEvidence Evidence { get; } = new();
+
     public IReadOnlySet<string> this[string name] =>
         _facts.TryGetValue(name, out var facts) ? facts : ImmutableHashSet<string>.Empty;
 
@@ -53,6 +55,10 @@ internal sealed class LifeOutcome
             Add(Violations, $"{LifeViolations.Stops}: {Exit}");
         else if (life.Fault is null && !HasExit && this[Stuck].Count + this[Writes].Count > 0)
             Add(Violations, LifeViolations.NotServing);
+        foreach (var answer in IsRefused ? this[Answer] : ImmutableHashSet<string>.Empty)
+            Evidence.AddFailure(life.Step.Name, answer);
+        foreach (var pending in this[Stuck])
+            Evidence.AddFailure("timed out", pending);
 
         // How far a node got before an exit or a time-out is a race, and so is the request that noticed it.
         string[] kept = (HasExit, this[Stuck].Count > 0) switch

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
@@ -152,10 +153,10 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
                     items = items.Chunk(2).OrderBy(two => $"{two[0]}", StringComparer.Ordinal).SelectMany(two => two);
                 return new JsonArray([.. items]);
             case JsonValue when isError && table.Protocol == RequestTable.Admin:
-                return Position.Replace($"{json}", Ignored);
+                return Position.Replace(ProtobufSpaces.Normalize($"{json}"), Ignored);
             case JsonValue value when value.TryGetValue(out string? text):
                 return isError
-                    ? Incidental.Replace(Rename(HideIds(text)), Ignored)
+                    ? Incidental.Replace(Rename(HideIds(ProtobufSpaces.Normalize(text))), Ignored)
                     : AutomaticId.Replace(Rename(text), id => Number(_stream, id.Value));
             case JsonValue value when table.Has("round", name) && value.TryGetValue(out long number):
                 if (number > 0 && number < name switch { "TTL" => ShortLife, "PTTL" => 1000 * ShortLife, _ => 0 })

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
@@ -14,7 +15,7 @@ internal static class ReplyPattern
         (JsonObject { Count: 0 }, _) => !HasError(reply),
         (JsonObject bound, JsonValue) when bound["at-least"] is { } least => ReadNumber(reply) >= ReadNumber(least),
         (JsonObject wanted, JsonObject given) => wanted.All(one => one is { Key: ReplyJson.Error, Value: JsonValue }
-            ? given[one.Key] is { } error && ReadText(error).Contains($"{one.Value}", StringComparison.Ordinal)
+            ? given[one.Key] is { } error && ReadText(error).Contains(ReadText(one.Value), StringComparison.Ordinal)
             : Matches(one.Value, given[one.Key])),
         (JsonArray wanted, JsonArray given) => wanted.Count == given.Count && wanted.Zip(given, Matches).All(ok => ok),
         _ => JsonNode.DeepEquals(pattern, reply),
@@ -37,5 +38,6 @@ internal static class ReplyPattern
     private static decimal? ReadNumber(JsonNode? value) =>
         decimal.TryParse(value?.ToJsonString(), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private static string ReadText(JsonNode error) => error is JsonValue ? $"{error}" : ReplyJson.Format(error);
+    private static string ReadText(JsonNode error) =>
+        ProtobufSpaces.Normalize(error is JsonValue ? $"{error}" : ReplyJson.Format(error));
 }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -51,7 +52,7 @@ internal sealed partial class LogKinds
 
     private static string Classify(string line)
     {
-        var entry = LogRecord.Parse(line);
+        var entry = LogRecord.Parse(ProtobufSpaces.Normalize(line));
         var names = string.Concat(entry.Attributes.Select(one => $" {one.Name}="));
         var kind = $"{Level.Match(line).Value} {Value.Replace(entry.Message, "*")}{names}".Trim();
         return kind[..Math.Min(kind.Length, MaxLength)];

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -9,6 +10,19 @@ namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 internal sealed class LifeBugsTests
 {
     private const string Sealed = "lone, bootstrap, enable-storage, write";
+    private const string Restarted = "pair, bootstrap, enable-storage, restart";
+    private const string TwoRestarts = "lone, bootstrap, restart, enable-storage, write, restart";
+
+    private const string OldEpoch =
+        "peer-stops: apply registration: writer-registry local_epoch rollback at dek_id full_node_id";
+
+    private const string NoSidecar = "kv/fsm: apply rotation: applier: read sidecar for rotation: encryption: "
+        + "read sidecar \"enc/keys.json\": open enc/keys.json: no such file or directory";
+
+    private const string Behind = "encryption startup guard: local_epoch rollback: sidecar local_epoch=1 < registry "
+        + "last_seen_local_epoch=9 (full_node_id=0x8b37b07b558d4c0 dek_id=9) before startup bump; sidecar must be at "
+        + "least registry before BumpLocalEpoch advances it: encryption: sidecar local_epoch for the active storage "
+        + "DEK is at or below the local writer-registry's last_seen_local_epoch, which would replay the GCM nonce";
 
     private static ImmutableArray<KnownIssue> Shipped => KnownIssueFile.ShippedIssues;
 
@@ -61,6 +75,28 @@ internal sealed class LifeBugsTests
     [TestCase("lone, bootstrap, restart", "stops: another error")]
     public void A_bug_covers_only_its_own_violations(string life, string violation) =>
         Assert.That(LifeBugs.Find(Shipped, Life.Parse(life), violation), Is.Null);
+
+    [TestCase($"{TwoRestarts}, write", "storage-nonce-reused", "U-05")]
+    [TestCase($"{Sealed}, restart, write, restart, write", "storage-nonce-reused", null)]
+    [TestCase($"{Restarted}, delete sidecar+store+log, lead", OldEpoch, "U-124")]
+    [TestCase($"{Restarted} alone, restart, old sidecar+store+log @2", OldEpoch, "U-124")]
+    [TestCase($"{Restarted}, rotate-raft, old sidecar+store+log @3", OldEpoch, null)]
+    [TestCase($"{Restarted}, replace", OldEpoch, null)]
+    [TestCase($"{Sealed}, old sidecar+log @1, retry, retry, write", "cleartext-in-store", "U-125")]
+    [TestCase("lone, bootstrap, enable-raft, old sidecar+log @1, retry, retry, write", "cleartext-in-log", "U-125")]
+    [TestCase($"{Sealed}, old sidecar+log @2, retry, retry, write", "cleartext-in-store", null)]
+    [TestCase($"{Sealed}, edit storage-key-unset, write", "cleartext-in-store", "U-127")]
+    public void A_violation_of_a_longer_life_needs_its_trigger(string life, string violation, string? id) =>
+        Assert.That(LifeBugs.Find(Shipped, Life.Parse(life), violation)?.Id, Is.EqualTo(id));
+
+    [TestCase("pair, bootstrap, join, enable-storage", NoSidecar, "U-18")]
+    [TestCase("pair, bootstrap, replace, rotate-raft", NoSidecar, "U-18")]
+    [TestCase("pair, stop-follower, bootstrap, snapshot, restart, enable-raft", NoSidecar, "U-11")]
+    [TestCase("pair, join, bootstrap, enable-storage", NoSidecar, null)]
+    [TestCase(TwoRestarts, Behind, "U-05")]
+    [TestCase($"{Sealed}, restart, write, restart", Behind, null)]
+    public void A_real_exit_needs_its_trigger(string life, string error, string? id) =>
+        Assert.That(LifeBugs.Find(Shipped, Life.Parse(life), $"stops: {ErrorSignature.Of(error)}")?.Id, Is.EqualTo(id));
 
     [Test]
     public void The_shipped_list_is_valid() => Assert.DoesNotThrow(() => LifeBugs.Validate(Shipped, "shipped"));

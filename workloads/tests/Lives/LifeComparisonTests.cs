@@ -224,6 +224,26 @@ internal sealed class LifeComparisonTests
         Assert.That(report.Differences.Select(report.Label), Has.One.Contains("U-18"));
     }
 
+    [Test]
+    public async Task A_row_that_does_not_decrypt_cannot_be_approved()
+    {
+        Build zeroKeys = (life, _, outcome) => !life.Has("enable-storage") ? outcome : outcome
+            .Add(LifeOutcome.Rows, "another row: does not decrypt")
+            .Add(LifeOutcome.Violations, LifeViolations.Undecryptable);
+
+        var found = (await CompareAsync(Correct, zeroKeys)).Differences.Single();
+
+        Assert.That((found.Violation, found.Approval), Is.EqualTo((LifeViolations.Undecryptable, (string?)null)));
+    }
+
+    [Test]
+    public async Task A_node_that_does_not_serve_is_shown_with_the_wait_that_failed()
+    {
+        var stuck = When(life => life.Step.Name == "wait", LifeOutcome.Stuck, "n2 does not register");
+
+        Assert.That((await CompareAsync(Correct, stuck)).ListDetails(), Has.One.EndsWith("n2 does not register"));
+    }
+
     private static Build When(Func<Life, bool> applies, string name, string fact) =>
         (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
@@ -58,7 +59,7 @@ internal static partial class ErrorSignature
         if (ErrorAttribute().Match(text) is { Success: true } attribute)
             text = attribute.Groups["error"].Value.Replace("\\\"", "\"", StringComparison.Ordinal);
         text = text.Split(["\\n", "\n"], 2, StringSplitOptions.None)[0];
-        return Transport().Replace(text, "").Trim();
+        return Transport().Replace(ProtobufSpaces.Normalize(text), "").Trim();
     }
 
     /// <summary>Whether a line begins as Go's log package begins its lines.</summary>

@@ -66,6 +66,11 @@ internal sealed class DecodedDisk
 
     public List<SealedNonce> Nonces { get; } = [];
 
+    /// <summary>
+    /// Whether an envelope fails authentication although its format and its key are known. A new format does not count.
+    /// </summary>
+    public bool HasUndecryptable { get; private set; }
+
     public static Sidecar? ReadSidecar(DiskImage image) =>
         SidecarFile.Of(image) is { } file ? SidecarReader.Read(file, out _) : null;
 
@@ -82,6 +87,10 @@ internal sealed class DecodedDisk
         return Rows.Exists(row => row.Key.AsSpan().EndsWith(key));
     }
 
+    private static bool NamesKnownKey(ReadOnlyMemory<byte> body, KeyRing ring) => Envelope.Fits(body)
+        && new Envelope(body) is { HasStorageVersion: true, Flag: <= Envelope.Compressed } envelope
+        && ring.Find(envelope.KeyId) is not null;
+
     private void AddRows(IEnumerable<StoredRow> rows, KeyRing ring)
     {
         foreach (var row in rows)
@@ -94,7 +103,10 @@ internal sealed class DecodedDisk
             if (row.Header.Flags == RowHeader.ClearLive)
                 Rows.Add((key, Clear, row.Body.ToArray()));
             else if (!row.Header.IsSealed || !OpenedRow.TryOpen(row, ring, out var opened))
+            {
                 Rows.Add((key, "does not decrypt", []));
+                HasUndecryptable |= row.Header.IsSealed && NamesKnownKey(row.Body, ring);
+            }
             else
             {
                 var plain = opened.ToArray();
@@ -119,6 +131,7 @@ internal sealed class DecodedDisk
             && ring.TryOpen(key, envelope, bound, out var plain)
                 ? (AddNonce(envelope, key, KeyPurpose.Raft), plain.ToArray())
                 : (Clear, payload.Body.ToArray());
+        HasUndecryptable |= Entries[entry.Index].Seal == Clear && NamesKnownKey(payload.Body, ring);
     }
 
     /// <summary>Records an envelope's nonce, and returns a text naming its key id, node and epoch.</summary>

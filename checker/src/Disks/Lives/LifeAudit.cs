@@ -71,6 +71,8 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
                 found.Add(LifeViolations.KeyOnDisk);
         }
 
+        if (disk.HasUndecryptable)
+            found.Add(LifeViolations.Undecryptable);
         using var ledger = new NonceLedger();
         foreach (var one in Nonces)
         {

@@ -10,7 +10,7 @@ internal static class LifeViolations
 {
     public const string Stops = "stops", PeerStops = "peer-stops", NotServing = "not-serving";
     public const string LostSet = "lost-set", LostPut = "lost-put", Unreadable = "unreadable";
-    public const string WrongValue = "wrong-value", KeyOnDisk = "key-on-disk";
+    public const string WrongValue = "wrong-value", KeyOnDisk = "key-on-disk", Undecryptable = "undecryptable";
     public const string ClearStore = "cleartext-in-store", ClearLog = "cleartext-in-log";
     public const string StorageNonce = "storage-nonce-reused", RaftNonce = "raft-nonce-reused";
 
@@ -22,6 +22,7 @@ internal static class LifeViolations
         (RaftNonce, "a nonce is used twice under a raft key"),
         (ClearStore, "a value is stored in cleartext after the storage cutover"),
         (ClearLog, "a value is in the Raft log in cleartext after the raft cutover"),
+        (Undecryptable, "a row or log entry does not decrypt with the key that it names"),
         (WrongValue, "a read returns a value that was never written"),
         (LostPut, "an acknowledged RawPut is lost"),
         (LostSet, "an acknowledged SET is lost"),

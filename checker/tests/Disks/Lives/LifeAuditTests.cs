@@ -65,6 +65,20 @@ internal sealed class LifeAuditTests
             audit.Check(disk, $"bad key {Convert.ToHexStringLower(key)}"), Is.EqualTo([LifeViolations.KeyOnDisk]));
     }
 
+    [TestCase(false, new[] { LifeViolations.Undecryptable })]
+    [TestCase(true, new string[0])]
+    public void A_row_must_decrypt_unless_its_format_is_new(bool isNewFormat, string[] expected)
+    {
+        var image = Captured.Image("phase1");
+        var row = DiskEdits.FindRows(image, StringValue.EncodeKey([])).Last();
+        var value = row.Value.ToArray();
+        value[isNewFormat ? RowHeader.Size : ^1] ^= 0x40;
+
+        var (audit, disk) = Empty.Add([DiskEdits.ReplaceValues(image, [(row, value)])]);
+
+        Assert.That(audit.Check(disk, ""), Is.EqualTo(expected));
+    }
+
     [Test]
     public void A_nonce_of_an_earlier_step_is_remembered_without_the_sidecar()
     {

@@ -20,7 +20,8 @@ internal static class KnownIssueCommand
     {
         var directories = new Argument<string[]>("directory")
         {
-            Description = "Folders of runs or campaigns. More runs give a better entry. [default: the last one]",
+            Description = "Folders of runs, campaigns or comparisons with lives. More runs give a better entry. "
+                + "[default: the last one]",
             Arity = ArgumentArity.ZeroOrMore,
         };
         var addTo = new Option<string?>("--add-to")
@@ -102,8 +103,10 @@ internal static class KnownIssueCommand
     private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)
     {
         var passed = 0;
+        var withLives = paths.Where(session.AddLives).ToList();
         foreach (var folder in paths.SelectMany(path =>
-            NewCauses.IsCampaign(path) ? NewCauses.OfCampaign(path).Select(found => found.Run.Root) : [path]))
+            NewCauses.IsCampaign(path) ? NewCauses.OfCampaign(path).Select(found => found.Run.Root)
+            : withLives.Contains(path) ? [] : [path]))
         {
             var run = StoredRun.Load(folder, faults);
             var verdict = StoredVerdict.Read(run.Folder, folder);

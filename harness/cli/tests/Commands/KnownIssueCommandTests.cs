@@ -7,6 +7,8 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
@@ -32,6 +34,25 @@ public sealed class KnownIssueCommandTests : IDisposable
         Assert.That(choice.Issues.Select(issue => issue.Id), Is.EqualTo(expected.Append("M-1")));
         Assert.That(choice.Issues.Single(issue => issue.Id == "U-01").Link, Is.EqualTo("replaced"));
         Assert.That(replayed.Issues.Select(issue => $"{issue}"), Is.EqualTo(choice.Issues.Select(issue => $"{issue}")));
+    }
+
+    [TestCase("")]
+    [TestCase("lives")]
+    public async Task The_draft_for_a_life_covers_only_its_steps_and_its_violation(string stage)
+    {
+        const string Exit = "peer-stops: no row";
+        var trial = new LifeTrial(Life.Parse("pair, bootstrap, old sidecar+log @0"), Base: null, new());
+        var found = new LifeChange(trial, LifeOutcome.Violations, Exit, IsAdded: true).Describe();
+        new TwinReport("base", "candidate", 1) { Differences = [found] }
+            .Write(Directory.CreateDirectory(Path.Combine(_folder, stage)).FullName);
+
+        var run = await CommandLineRun.OfAsync("known-issue", _folder);
+
+        var drafts = Choose("--known-issues", Write(run.Output)).Issues;
+        var longer = Life.Parse("pair, restart, bootstrap, snapshot, old sidecar+log @1, lead");
+        Assert.That(LifeBugs.Find(drafts, longer, Exit), Is.SameAs(drafts.Single()));
+        Assert.That(LifeBugs.Find(drafts, longer, "peer-stops: another error"), Is.Null);
+        Assert.That(LifeBugs.Find(drafts, Life.Parse("pair, bootstrap, old sidecar @0"), Exit), Is.Null);
     }
 
     [TestCase("stale-leadr")]

@@ -37,6 +37,18 @@ internal sealed class LiveLifeTests
     }
 
     [Test]
+    public async Task A_violation_comes_with_the_request_its_error_and_the_log()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path, "U-12");
+        var life = Life.Parse("lone, bootstrap, enable-storage, write, delete sidecar");
+
+        var outcome = await runner.RunAsync(life, isReplay: true, CancellationToken.None);
+
+        Assert.That(outcome.Evidence.Lines, Has.One.Match("^RawGet r.3: .*key").And.Some.StartsWith("log of n1: "));
+    }
+
+    [Test]
     public async Task A_panic_in_place_of_a_refusal_is_a_crash()
     {
         using var disks = TemporaryFolder.Create("lives");

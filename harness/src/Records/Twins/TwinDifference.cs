@@ -56,6 +56,15 @@ internal sealed record TwinDifference(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfLife { get; init; }
 
+    /// <summary>The steps of a life with a violation, as a known issue lists them.</summary>
+    public string? Life { get; init; }
+
+    /// <summary>The violation of that life, as a known issue lists it.</summary>
+    public string? Violation { get; init; }
+
+    /// <summary>The candidate's failed requests and last log lines, without keys.</summary>
+    public ImmutableArray<string> Evidence { get; init; } = [];
+
     /// <summary>Trims two long responses to the region where they first differ.</summary>
     public static (string One, string Other) Excerpt(string one, string other)
     {

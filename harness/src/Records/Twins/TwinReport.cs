@@ -226,6 +226,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
             yield return $"    {(isWhole ? request : TwinDifference.Shorten(request))}";
         yield return $"  {difference.Operation}, {Baseline}: {difference.Baseline}";
         yield return $"  {difference.Operation}, {Candidate}: {difference.Candidate}";
+        foreach (var line in difference.Evidence)
+            yield return $"    {line}";
         if (!difference.AlsoIn.IsEmpty)
             yield return $"  The same change shows in: {string.Join(", ", difference.AlsoIn)}";
         if (difference.Wrong is not null)

@@ -51,6 +51,13 @@ internal sealed class StatusBoard(string localId, Members members, RaftCounters 
         };
     }
 
+    /// <summary>Publishes the end of the log alone, so that no acknowledged write lies beyond it.</summary>
+    public void PublishLastIndex(ulong index)
+    {
+        if (_current.LastLogIndex < index)
+            _current = _current with { LastLogIndex = index };
+    }
+
     /// <summary>Publishes the <c>shutdown</c> role, with no leader.</summary>
     public void Shutdown() => _current = _current with { Role = "shutdown", LeaderId = null, LeaderAddress = null };
 

@@ -26,6 +26,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
     private const int MaxRounds = 5;
 
     private readonly DraftedList _drafts = new();
+    private readonly List<JsonObject> _lives = [];
     private readonly List<(string Folder, ImmutableArray<KnownIssue> Known)> _runs = [];
 
     /// <summary>Whether an unrecognized error reply is drafted as a bug instead of a harmless error.</summary>
@@ -33,7 +34,18 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
 
     public bool HasBugs => !Entries.Select(ConfigFile.Bind<KnownIssue>).All(LawfulEntry.Is);
 
-    public List<JsonObject> Entries => [.. _drafts.Entries.Where(one => !one.IsTooGeneral).Select(one => one.Entry)];
+    public List<JsonObject> Entries =>
+        [.. _drafts.Entries.Where(one => !one.IsTooGeneral).Select(one => one.Entry), .. _lives];
+
+    /// <summary>Drafts entries for the failed lives in a folder, and returns whether it has any.</summary>
+    public bool AddLives(string folder)
+    {
+        var entries = LifeDrafts.Read(folder);
+        if (_lives is [] && entries is not [])
+            Report(LifeDrafts.Advice);
+        _lives.AddRange(entries);
+        return entries is not [];
+    }
 
     public void Add(string folder, StoredRun run, RunVerdict verdict)
     {

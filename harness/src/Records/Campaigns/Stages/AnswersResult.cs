@@ -58,6 +58,7 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
                     .Select(request => $"> {ShortText.Of(request)}"),
                 $"{Twins.Baseline}: {difference.Baseline}",
                 $"{Twins.Candidate}: {difference.Candidate}",
+                .. difference.Evidence,
                 .. Twins.FindRemedy(difference) is var (advice, line) ? [$"{advice}: {line}"] : (string[])[],
             ],
             Command = difference.ReproductionFile is { } file

@@ -28,7 +28,11 @@ internal static class TwinSections
                 { ConfirmedBy: { } referee } => $"The {twins.Candidate} node agrees with {referee}.",
                 _ => null,
             },
-            Notes = [$"{twins.Baseline}: {difference.Baseline}", $"{twins.Candidate}: {difference.Candidate}"],
+            Notes =
+            [
+                $"{twins.Baseline}: {difference.Baseline}", $"{twins.Candidate}: {difference.Candidate}",
+                .. difference.Evidence,
+            ],
         };
         foreach (var (at, request) in difference.Requests.Index())
             yield return new("request", $"{at + 1}") { Command = TwinDifference.Shorten(request) };

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>The failed requests and log lines that explain a step's violation. They are never compared.</summary>
+internal sealed partial class LifeEvidence
+{
+    public const int LogLines = 6;
+
+    private const int MaxFailures = 6;
+
+    private readonly List<string> _failures = [], _logs = [];
+
+    /// <summary>The lines to show, without anything that could be a key.</summary>
+    public ImmutableArray<string> Lines =>
+    [
+        .. _failures.Distinct(StringComparer.Ordinal).Take(MaxFailures).Concat(_logs)
+            .Select(line => TwinDifference.Shorten(KeyLike.Replace(line, "(hidden)"))),
+    ];
+
+    /// <summary>
+    /// Matches bytes as Go prints them: in Base64, in hex, or as a list. Raw or quoted bytes have no clear ends, so
+    /// they take the 32 characters before them and the rest of the line along.
+    /// </summary>
+    [GeneratedRegex(
+        @".{0,32}(\\x[0-9a-f]{2}|\\ufffd|[\ufffd\x00-\x08]).*|[\w+/-]{43,}=*|[0-9a-f]{32,}"
+            + @"|\b((0x)?[0-9a-f]{1,3}[ ,:]+){15,}\w+",
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Singleline,
+        matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex KeyLike { get; }
+
+    public void AddFailure(string subject, string error) => _failures.Add($"{subject}: {error}");
+
+    public void AddLog(string node, IEnumerable<string> lines) =>
+        _logs.AddRange(lines.Select(line => $"log of {node}: {line}"));
+}

@@ -1,0 +1,40 @@
+using System.Security.Cryptography;
+using System.Text;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Workloads.Tests.Lives;
+
+[TestFixture]
+internal sealed class LifeEvidenceTests
+{
+    private const string Line = "2026/01/02 15:04:05 WARN no row for full_node_id=0x8b37b07b558d4c0 dek_id=3";
+
+    [Test]
+    public void A_key_is_hidden_in_each_of_its_spellings([Range(0, 4)] byte seed)
+    {
+        var (key, evidence) = (SHA256.HashData([seed]), new LifeEvidence());
+        string[] spellings =
+        [
+            Convert.ToHexString(key), Convert.ToBase64String(key), string.Join(' ', key), Encoding.UTF8.GetString(key),
+            string.Join(", ", key.Select(one => $"0x{one:x}")),
+            string.Concat(key.Select(one => one is >= 32 and < 127 ? $"{(char)one}" : $@"\x{one:x2}")),
+        ];
+
+        evidence.AddLog("n1", spellings.Select(text => $"{Line} key={text}"));
+
+        Assert.That(evidence.Lines, Has.Length.EqualTo(spellings.Length).And.All.EndsWith("(hidden)"));
+        foreach (var line in evidence.Lines)
+            Assert.That($"log of n1: {Line} key=", Does.StartWith(line[..^"(hidden)".Length]));
+    }
+
+    [Test]
+    public void An_ordinary_error_is_shown_whole_and_once()
+    {
+        var evidence = new LifeEvidence();
+
+        evidence.AddFailure("SET s.4", Line);
+        evidence.AddFailure("SET s.4", Line);
+
+        Assert.That(evidence.Lines, Is.EqualTo([$"SET s.4: {Line}"]));
+    }
+}
