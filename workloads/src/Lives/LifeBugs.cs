@@ -57,6 +57,11 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
     public IEnumerable<KnownIssue> ListTriggered(Life life) =>
         Closed.Concat(Open).Where(issue => issue.Lives.Any(rule => rule.IsTriggeredBy(life.FormatForTriggers())));
 
+    /// <summary>Checks whether the entry of a fixed bug names a changed fact as corrected.</summary>
+    public bool IsCorrected(LifeChange change) => change is { IsAdded: true, Trial: { Base: { } old } trial }
+        && Closed.SelectMany(issue => issue.Corrects).Any(one => one.AppliesAfter(trial.Life.FormatForTriggers())
+            && old[change.Field].Any(fact => one.Describes(change.Field, fact, change.Fact)));
+
     /// <summary>
     /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug. If only the base
     /// build exits, that exit must be the bug's own. If both do, a new guard may precede an old one. A crash

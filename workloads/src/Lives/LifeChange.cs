@@ -14,6 +14,9 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
 {
     public const string Protocol = "lives";
 
+    private const string NeedsApproval = "that needs an approval";
+    private const string StoredNeedsApproval = "a change to stored keys, epochs or envelopes needs an approval";
+
     /// <summary>
     /// The id of the fixed bug that this violation reintroduces. A regression fails the comparison even if the base
     /// build has it.
@@ -80,6 +83,7 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             Violation = IsViolation ? Fact : null,
             Evidence = IsAdded ? Trial.Candidate.Evidence.Lines : [],
             Wrong = wrong,
+            MayBeIntended = wrong is NeedsApproval or StoredNeedsApproval,
             Returns = Returns,
             Approval = IsViolation ? null : ApprovedChanges.FormatLine(cause, old, now, $"{Protocol}: {cause}"),
             Reproduction = FormatFile(),
@@ -102,13 +106,13 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             (IsAdded ? "a node stops or stalls that ran before" : "a node runs that stopped or stalled before", null),
         LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old
             && old.IsRefused != Trial.Candidate.IsRefused =>
-            ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}", "that needs an approval"),
+            ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}",
+                old.IsRefused ? "a guard no longer refuses this call" : NeedsApproval),
         LifeOutcome.Answer => ($"{Trial.Life.Step.Verb} answers differently", null),
         LifeOutcome.Report =>
-            ("admin queries report a different encryption state", "that needs an approval"),
+            ("admin queries report a different encryption state", NeedsApproval),
         LifeOutcome.Writes or LifeOutcome.Reads or LifeOutcome.Queries => ($"{Field} are answered differently", null),
-        _ => ($"the node stores {(Field == LifeOutcome.Rows ? "other" : "another")} {Field}",
-            "a change to stored keys, epochs or envelopes needs an approval"),
+        _ => ($"the node stores {(Field == LifeOutcome.Rows ? "other" : "another")} {Field}", StoredNeedsApproval),
     };
 
     private string FormatOwn(LifeOutcome side, LifeOutcome? other) => string.Join("; ", side[Field]

@@ -119,7 +119,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     }
 
     private IEnumerable<LifeChange> ListDifferences(LifeTrial trial) =>
-        _bugs.IsOutcomeOfFix(trial) ? [] : LifeChange.ListDifferences(trial);
+        _bugs.IsOutcomeOfFix(trial) ? [] : LifeChange.ListDifferences(trial).Where(one => !_bugs.IsCorrected(one));
 
     private IEnumerable<LifeChange> ListViolations(LifeTrial trial)
     {

@@ -144,12 +144,16 @@ internal static class LifeSteps
         Edit("raft-epoch-65534", "at raft epoch 65534", file => Active(file, "raft")?["local_epoch"] = 65534),
         Edit("active-key-dropped", "without its active storage key", file => Remove(Active(file, "storage"))),
         Edit("raft-key-unset", "that names no active raft key", file => file["active"]?["raft"] = 0),
-        Edit("storage-key-unset", "that names no active storage key", file => file["active"]?["storage"] = 0)
-            with { Rank = Never },
         Edit("keys-swapped", "with the two active keys exchanged", Swap),
         Edit("retired-epoch-65535", "with an old key at epoch 65535", file => Old(file)?["local_epoch"] = 65535),
         Edit("retired-key-damaged", "with a damaged old key", file => Old(file)?["wrapped"] = new string('A', 80)),
         Edit("retired-key-dropped", "without an old key", file => Remove(Old(file))),
+
+        // Only the life of U-127 takes this step.
+        Edit("storage-key-unset", "that names no active storage key", file => file["active"]?["storage"] = 0) with
+        {
+            Rank = Never,
+        },
     ];
 
     private static LifeStep Damage(string name, string meaning, Func<Life, int?> rank) =>

@@ -27,6 +27,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     private readonly TwinLedger _ledger = new([table]);
     private readonly List<(Suspect Suspect, TwinDifference Difference)> _found = [];
+    private readonly Dictionary<string, TwinDifference> _corrected = new(StringComparer.Ordinal);
     private readonly HashSet<string> _oddLines = new(StringComparer.Ordinal);
     private TimeSpan _shrinking;
 
@@ -65,7 +66,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
-            Differences = [.. _found.Select(one => one.Difference)],
+            Differences = [.. _found.Select(one => one.Difference), .. _corrected.Values],
             Doubts = 2 * reached < planned ? [$"only {reached} of {planned} admin calls were answered"] : [],
             NotCompared = [.. _ledger.Omissions],
             Notes = [.. ListOddLines(minClusters: 2)],
@@ -106,6 +107,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
         // One side's exit may be seen a call earlier than the other's.
         return all.FindAll(one => one.At <= end && !IsFound(one) && Judge.FindKnownExit(one) is null
+            && Judge.Corrected.FindFixed(one) is null
             && (one.EndsBoth || one.Actual.Exit is not { } exit
                 || exit.Signature != trial.Baseline[^1].Exit?.Signature));
     }
@@ -137,6 +139,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     {
         _ledger.Count(trial);
         Added.Count(trial);
+        RecordCorrected(trial);
         foreach (var suspect in ListSuspects(trial))
             _ledger.Dismiss(suspect, ReplayResult.NotRepeated);
         if (trial.Findings.Select(at => new Suspect(trial, at)).FirstOrDefault(Diverges) is { } fork)
@@ -145,6 +148,23 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             _ledger.Omit($"admin: {lifecycle.Name} after {trial.Baseline[^1].Sent.Name}: {known} ends both nodes");
         else if (trial.Baseline[^1] is { IsLost: true } lost)
             _ledger.Omit($"admin: {lifecycle.Name} after {lost.Sent.Name}, to which the base gave {lost.Text}");
+    }
+
+    /// <summary>Keeps one example of the replies that each fix corrects. It needs no replay.</summary>
+    private void RecordCorrected(Trial trial)
+    {
+        foreach (var suspect in trial.Findings.Select(at => new Suspect(trial, at)))
+        {
+            if (Judge.Corrected.FindFixed(suspect) is not { } id || _corrected.ContainsKey(id))
+                continue;
+            var rows = trial.Sequence.Requests.Take(suspect.At + 1)
+                .Where((_, at) => at == suspect.At || ChangesState(trial.Baseline[at]));
+            _corrected[id] = Judge.Describe(suspect with { Opinion = new() { Fixes = id } }, again: null) with
+            {
+                Requests = [.. PasteText.Format(trial.Sequence with { Requests = [.. rows] })],
+                Reproduction = null,
+            };
+        }
     }
 
     /// <summary>

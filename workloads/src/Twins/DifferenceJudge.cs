@@ -32,6 +32,9 @@ internal sealed class DifferenceJudge
     public IEnumerable<string> FixedIds =>
         Listed.Select(issue => issue.Id).Except(Known.Select(issue => issue.Id), StringComparer.Ordinal);
 
+    public CorrectedReplies Corrected =>
+        field ??= new([.. Listed.IntersectBy(FixedIds, issue => issue.Id, StringComparer.Ordinal)]);
+
     public ReproductionWriter Writer { get; init; } = new();
 
     /// <summary>Returns a real Redis server's replies to a sequence, or an empty list if none is available.</summary>
@@ -113,9 +116,20 @@ internal sealed class DifferenceJudge
     }
 
     /// <summary>
-    /// Determines which build's reply is correct, using the protocol's model and then a real Redis server.
+    /// Determines which build's reply is correct, using the protocol's model, a real Redis server, and then the replies
+    /// that fixed bugs name.
     /// </summary>
     public async Task<Opinion> AssessAsync(Suspect suspect, CancellationToken stop)
+    {
+        var opinion = await AskRefereesAsync(suspect, stop);
+        if (opinion is not { IsRejected: false, Fixes: null })
+            return opinion;
+        return opinion.ConfirmedBy is null && Corrected.FindReversed(suspect) is { } id
+            ? opinion with { Wrong = $"it is the reply that the fix of {id} must correct" }
+            : opinion with { Fixes = Corrected.FindFixed(suspect) };
+    }
+
+    private async Task<Opinion> AskRefereesAsync(Suspect suspect, CancellationToken stop)
     {
         if (suspect.Actual is { IsLost: true, Exit: var exit })
             return new() { Wrong = exit is null ? NoAnswer : "no request may end a node" };

@@ -37,7 +37,7 @@ internal sealed class LifeExplorerTests
     [Test]
     public void Every_step_that_follows_a_running_node_is_taken() => Assert.That(
         LifeSteps.All.Except(Explored.Select(one => one.Life.Step)).Select(step => step.Name),
-        Has.All.Match("^(retry|undo|restart rotating without .*)$"));
+        Has.All.Match("^(retry|undo|edit storage-key-unset|restart rotating without .*)$"));
 
     [Test]
     public void The_first_three_tiers_fit_in_a_pull_request()

@@ -89,11 +89,11 @@ internal sealed class ReproCommand
         {
             known.Dropped.Contains(issue.Id) ? $"{issue.Id} (fixed)" : issue.Id,
             HarmOrder.Describe(issue.MainHarm), HarmOrder.Describe(issue.Needs) ?? "",
-            issue.ReproducedBy ?? "nothing", issue.Summary?.ReplaceLineEndings(" ") ?? "",
+            ReproFiles.Name(issue), issue.Summary?.ReplaceLineEndings(" ") ?? "",
         }));
 
     private static IEnumerable<string> Preview(KnownIssue issue, ReproFiles files) =>
-        (files.FindRequests(issue)?.ListSent() ?? []).Prepend($"# {issue.Id} runs {issue.ReproducedBy ?? "nothing"}");
+        (files.FindRequests(issue)?.ListSent() ?? []).Prepend($"# {issue.Id} runs {ReproFiles.Name(issue)}");
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
@@ -124,7 +124,7 @@ internal sealed class ReproCommand
 
         if (parsed.GetValue(_against) is not null && (bisects || issues.Count != 1))
             throw new BadInputException("--against proves one fix: name one id, and leave out --bisect.");
-        if (bisects && issues is not [{ ReproducedBy: not null }])
+        if (bisects && issues is not [{ CanBeReproduced: true }])
             throw new BadInputException("--bisect looks for one bug: name one id that has a reproduction.");
         try
         {

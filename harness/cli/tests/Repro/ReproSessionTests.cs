@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repro;
 
@@ -59,6 +60,58 @@ internal sealed class ReproSessionTests
         Assert.That($"{output}", Does.Contain("NOT PROVEN"));
     }
 
+    [TestCase("exits: unknown key_id", "exits: the sidecar is behind", Verdict.Valid, "only approvals are missing")]
+    [TestCase("runs", "exits: the sidecar is behind", Verdict.Valid, "only approvals are missing")]
+    [TestCase("runs", "exits: the sidecar is behind", Verdict.Invalid, "something else broke")]
+    [TestCase("runs", "exits: the sidecar is behind", Verdict.Unknown, "must be approved, and")]
+    [TestCase("exits: writer-registry has no row", "runs", Verdict.Valid, "something else broke")]
+    public async Task The_last_line_tells_a_new_refusal_from_a_lost_guard(
+        string old, string now, Verdict scenarios, string text)
+    {
+        await using var output = new StringWriter();
+        var trial = new LifeTrial(Life.Parse("lone, write, delete store+log"), End(old), End(now));
+        var report = Equal with { Differences = [LifeChange.ListDifferences(trial).Single().Describe()] };
+
+        var verdict = await ProveAsync(new("U-04", scenarios), new("", scenarios), report, output, "U-04");
+
+        Assert.That(verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That($"{output}".Split("NOT PROVEN")[1], Does.Contain(text));
+
+        static LifeOutcome End(string status) => new LifeOutcome().Add(LifeOutcome.Status, status);
+    }
+
+    [TestCase(null, "only approvals are missing")]
+    [TestCase("redis-server answers []", "something else broke")]
+    public async Task A_newly_refused_request_needs_only_an_approval_unless_it_is_wrong(string? wrong, string text)
+    {
+        await using var output = new StringWriter();
+        var refused = new TwinDifference("it is refused", [], "", "", "") { Approval = "line", Wrong = wrong };
+
+        await ProveAsync(
+            new("U-70", Verdict.Valid), new("", Verdict.Valid), Equal with { Differences = [refused] }, output);
+
+        Assert.That($"{output}".Split("NOT PROVEN")[1], Does.Contain(text));
+    }
+
+    [Test]
+    public async Task Bugs_with_one_root_are_proved_together()
+    {
+        await using var output = new StringWriter();
+        var report = Equal with { Differences = [new("cause", [], "", "", "") { Fixes = "U-118" }] };
+
+        await ProveAsync(new("U-05 U-118", Verdict.Valid), new("", Verdict.Valid), report, output, "U-05");
+
+        Assert.That($"{output}", Does.Contain("--fixed U-05,U-118").And.Contain("FIXED: "));
+    }
+
+    [TestCase(false, ExpectedResult = Verdict.Valid)]
+    [TestCase(true, ExpectedResult = Verdict.Unknown)]
+    public Task<Verdict> A_second_comparison_clears_a_doubt_but_no_difference(bool hasUnconfirmed) => ProveAsync(
+        new("U-70", Verdict.Valid),
+        new("", Verdict.Valid),
+        Equal with { Doubts = ["starved"], HasUnconfirmed = hasUnconfirmed },
+        next: Equal);
+
     [TestCase("U-97", "redis", "dense-redis")]
     [TestCase("U-71", "redis", "dense-groups")]
     [TestCase("U-07", "redis", "dense-cluster")]
@@ -103,15 +156,18 @@ internal sealed class ReproSessionTests
 
     private static KnownIssue Find(string id) => Shipped.Issues.Single(issue => issue.Id == id);
 
-    private static Task<Verdict> ProveAsync(Build old, Build build, TwinReport compared, TextWriter? output = null)
+    private static Task<Verdict> ProveAsync(
+        Build old, Build build, TwinReport compared, TextWriter? output = null, string id = "U-70",
+        TwinReport? next = null)
     {
+        var reports = new Queue<TwinReport>([compared, next ?? compared]);
         var session = new ReproSession(build, output ?? TextWriter.Null, CancellationToken.None) { Known = Shipped };
         var proof = new FixProof(session, build, old, CancellationToken.None)
         {
-            Compare = (_, _, _) => Task.FromResult(compared),
+            Compare = (_, _, _) => Task.FromResult(reports.Dequeue()),
             Project = [],
         };
-        return proof.RunAsync(Find("U-70"));
+        return proof.RunAsync(Find(id));
     }
 
     private sealed class Build(string bugs, Verdict otherwise) : IReproducer

@@ -37,6 +37,14 @@ internal sealed class ScenarioTallyTests
     }
 
     [Test]
+    public void A_sign_shows_the_bug_in_the_old_build_of_a_proof()
+    {
+        var run = new RunVerdict([Passed]) { Issues = [new(Issue.Id) { HasSigns = true }] };
+
+        Assert.That(new ScenarioTally(Issue, runs: null) { CountsSigns = true }.Add(run, [])?.ShowsBug, Is.True);
+    }
+
+    [Test]
     public void A_set_number_of_runs_also_needs_the_trigger() =>
         Assert.That(new ScenarioTally(Issue, runs: 1).Add(new RunVerdict([Passed]), []), Is.Null);
 

@@ -40,7 +40,7 @@ internal sealed class LiveLifeTests
     public async Task A_violation_comes_with_the_request_its_error_and_the_log()
     {
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = CreateRunner(disks.Path, "U-12");
+        await using var runner = CreateRunner(disks.Path, "lost-sidecar-accepted");
         var life = Life.Parse("lone, bootstrap, enable-storage, write, delete sidecar");
 
         var outcome = await runner.RunAsync(life, isReplay: true, CancellationToken.None);

@@ -109,6 +109,10 @@ public sealed record KnownIssue(string Id, string Link)
     [JsonInclude]
     internal ImmutableArray<IssueLives> Lives { get; init; } = [];
 
+    /// <summary>The compared replies that a fix corrects, besides those that a model or a reproduction shows.</summary>
+    [JsonInclude]
+    internal ImmutableArray<IssueCorrection> Corrects { get; init; } = [];
+
     internal Harm MainHarm => Harms is [var first, ..]
         ? first
         : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("").Min(FindingHarms.Of);
@@ -120,6 +124,10 @@ public sealed record KnownIssue(string Id, string Link)
 
     /// <summary>The file or scenario that <c>repro</c> runs; null if there is none.</summary>
     internal string? ReproducedBy => Reproduction?.Run ?? Scenario;
+
+    internal bool HasShortestLives => Lives.Any(rule => !rule.Shortest.IsEmpty);
+
+    internal bool CanBeReproduced => ReproducedBy is not null || HasShortestLives;
 
     /// <summary>
     /// Whether the entry matches causes by signature and message alone, because it has no more precise rules.

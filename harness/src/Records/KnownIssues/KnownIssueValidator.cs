@@ -77,6 +77,7 @@ public static class KnownIssueValidator
         if (issue.Reproduction?.Runs < 1)
             throw new MalformedInputException(source, 0, $"in {issue.Id}, \"runs\" must be 1 or more");
         CheckExplanations(issue, source, _ => []);
+        CheckCorrections(issue, source);
         _ = MatchesAnything(issue.After, issue, source);
         if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty
             && issue.MatchesBySymptom)
@@ -90,6 +91,20 @@ public static class KnownIssueValidator
         var prefixes = CauseFinder.Mechanisms.Add(Cause.NodeDown);
         if (issue.Consequences.FirstOrDefault(name => !prefixes.Contains(name)) is { } consequence)
             throw Unknown(source, issue, "consequence", consequence, prefixes);
+    }
+
+    private static void CheckCorrections(KnownIssue issue, string source)
+    {
+        foreach (var reply in issue.Corrects)
+        {
+            _ = MatchesAnything(reply?.After, issue, source);
+            _ = MatchesAnything(reply?.Request, issue, source);
+            if (MatchesAnything(reply?.Old, issue, source) || MatchesAnything(reply?.New, issue, source))
+            {
+                throw new MalformedInputException(
+                    source, 0, $"in {issue.Id}, \"corrects\" matches every reply: narrow \"old\" and \"new\"");
+            }
+        }
     }
 
     private static void CheckExplanations(

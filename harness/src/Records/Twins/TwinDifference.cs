@@ -17,6 +17,10 @@ internal sealed record TwinDifference(
     /// <summary>Why the candidate's reply cannot be an intended change; null if it can.</summary>
     public string? Wrong { get; init; }
 
+    /// <summary>Whether nothing speaks against the change but its missing approval.</summary>
+    [JsonIgnore]
+    public bool MayBeIntended { get => Approval is not null && (field || Wrong is null); init; }
+
     /// <summary>The model or reference server that agrees with the candidate's response.</summary>
     public string? ConfirmedBy { get; init; }
 

@@ -32,7 +32,9 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var (files, siblings) = (new ReproFiles(known), ListSiblings(issue, known));
         var others = siblings is [] ? "" : $", and try {JoinIds(siblings, ", ")}, with the same root";
         var time = siblings.Aggregate(files.Estimate(issue), (sum, one) => sum + files.Estimate(one));
-        yield return $"Run {issue.ReproducedBy} on the old and the new build{others} ({ReproSession.Round(2 * time)}).";
+        var first = issue is { HasShortestLives: true, ReproducedBy: not null } ? $"{ShortestLives.Name}, then " : "";
+        yield return $"Run {first}{ReproFiles.Name(issue)} on the old and the new build{others} "
+            + $"({ReproSession.Round(2 * time)}).";
         foreach (var step in ListSteps(ProofPlan.Create([issue], known)))
             yield return step;
     }
@@ -40,9 +42,11 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     public async Task<Verdict> RunAsync(KnownIssue issue)
     {
         session.Introduce(issue);
-        if (issue.ReproducedBy is not null)
+        if (issue.CanBeReproduced)
             Announce("The proof will:", ListSteps(issue, Known));
         var after = await build.ProvokeAsync(issue, stop);
+        if (after.IsNewViolation)
+            after = after with { Reason = $"something else broke: {after.Reason}" };
         if (after.Verdict != Verdict.Valid)
             return session.Conclude(issue, after);
         var before = await old.ProvokeAsync(issue, stop);
@@ -67,7 +71,24 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var plan = ProofPlan.Create(gone, Known);
         if (gone.Count > 1)
             Announce($"With {JoinIds(gone, ", ")} gone, it will now:", ListSteps(plan));
-        var worst = JudgeChanges(await Compare(plan.Protocols, gone, stop), gone);
+        return await CheckRestAsync(gone, plan);
+    }
+
+    /// <summary>Compares the builds and runs the scenarios, until something fails that no approval can allow.</summary>
+    private async Task<Verdict> CheckRestAsync(List<KnownIssue> gone, ProofPlan plan)
+    {
+        var report = await Compare(plan.Protocols, gone, stop);
+        if (report is { Verdict: Verdict.Unknown, HasUnconfirmed: false })
+        {
+            session.Print("The comparison has no result. Load can explain that, so it runs again.");
+            report = await Compare(plan.Protocols, gone, stop);
+        }
+
+        var failed = report.Differences.Where(report.Fails).ToList();
+        if (failed.Find(one => one.Approval is null) is { } violation)
+            return Reject(gone[0], new(Verdict.Invalid, violation.Cause));
+        var rest = report with { Differences = [] };
+        var worst = new ReproResult(rest.Verdict, rest.Describe());
 
         // A step without a result must not keep a later one from finding a violation.
         foreach (var scenario in plan.Scenarios.TakeWhile(_ => worst.Verdict != Verdict.Invalid))
@@ -76,7 +97,11 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
             worst = result.Verdict > worst.Verdict ? result : worst;
         }
 
-        return worst.Verdict == Verdict.Valid ? Accept(gone, plan) : Reject(issue, worst);
+        if (worst.Verdict != Verdict.Invalid && failed.Find(one => !one.MayBeIntended) is { } wrong)
+            worst = new(Verdict.Invalid, $"{wrong.Cause}, which is wrong because {wrong.Wrong}");
+        if (worst.Verdict != Verdict.Invalid && ListApprovals(report, gone) is [_, ..] missing)
+            return AskForApprovals(gone[0], missing, worst);
+        return worst.Verdict == Verdict.Valid ? Accept(gone, plan) : Reject(gone[0], worst);
     }
 
     private static IEnumerable<string> ListSteps(ProofPlan plan)
@@ -99,17 +124,29 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     private static string JoinIds(List<KnownIssue> issues, string separator) =>
         string.Join(separator, issues.Select(issue => issue.Id));
 
-    private ReproResult JudgeChanges(TwinReport report, List<KnownIssue> gone)
+    /// <summary>Lists what the user must add to accept the changes that are not the bugs' own.</summary>
+    private List<(string Advice, string Text)> ListApprovals(TwinReport report, List<KnownIssue> gone)
     {
-        if (report.Differences.FirstOrDefault(report.Fails) is { } first)
-            return new(Verdict.Invalid, $"the new build changes more: {first.Cause}");
-        var own = gone.Concat(ListSiblings(gone[0], Known)).Select(issue => issue.Id).Concat(Known.Dropped);
-        var others = string.Join(
-            ',', report.Differences.Select(one => one.Fixes).OfType<string>().Except(own, StringComparer.Ordinal));
-        return others is ""
-            ? new(report.Verdict, report.Describe())
-            : new(Verdict.Invalid, $"the new build also changes the outcomes of {others}. "
-                + $"If it is meant to fix that too, add --drop-known {ShellWords.Quote(others)}");
+        var atSameLine = Known.Issues.Where(one => one.Source.Any(gone[0].Source.Contains));
+        var own = gone.Concat(ListSiblings(gone[0], Known)).Concat(atSameLine).Select(issue => issue.Id);
+        var others = string.Join(',', report.Differences.Select(one => one.Fixes).OfType<string>()
+            .Except(own.Concat(Known.Dropped), StringComparer.Ordinal));
+        var missing = report.Differences.Select(report.FindRemedy).OfType<(string, string)>().ToList();
+        if (others is not "")
+            missing.Add(($"If it is meant to fix {others} too, add", $"--drop-known {ShellWords.Quote(others)}"));
+        return missing;
+    }
+
+    private Verdict AskForApprovals(KnownIssue issue, List<(string Advice, string Text)> missing, ReproResult rest)
+    {
+        session.Print([.. ReproSession.Indent(rest), ""]);
+        foreach (var (advice, text) in missing)
+            session.Print($"{advice}:", $"  {text}");
+        var count = TextLayout.Count(missing.Count, "other change");
+        session.End(rest.Verdict == Verdict.Valid
+            ? $"NOT PROVEN: {issue.Id} is gone, and only approvals are missing: review the {count} above"
+            : $"NOT PROVEN: the reproduction of {issue.Id} passes, but {count} must be approved, and {rest.Reason}");
+        return Verdict.Invalid;
     }
 
     private void Announce(string heading, IEnumerable<string> steps) => session.Print(
@@ -123,7 +160,8 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     private Verdict Reject(KnownIssue issue, ReproResult failed)
     {
         session.Print([.. ReproSession.Indent(failed), ""]);
-        session.End($"NOT PROVEN: the reproduction of {issue.Id} passes, but {failed.Reason}");
+        var broke = failed.Verdict == Verdict.Invalid ? "something else broke: " : "";
+        session.End($"NOT PROVEN: the reproduction of {issue.Id} passes, but {broke}{failed.Reason}");
         return failed.Verdict;
     }
 

@@ -58,7 +58,7 @@ internal static class IssueReport
 
     private static IEnumerable<string> DescribeSteps(KnownIssue issue, ReproFiles files)
     {
-        if (issue.ReproducedBy is not { } name)
+        if (!issue.CanBeReproduced)
         {
             yield return Markdown.Text(issue.Reproduction?.ByHand ?? "The suite has no command for this bug.");
             yield break;
@@ -66,6 +66,8 @@ internal static class IssueReport
 
         var command = $"elastickv-jepsen repro {ShellWords.Quote(issue.Id)} --node-binary ./elastickv";
         yield return Markdown.Block([command], "sh");
+        if (issue.HasShortestLives)
+            yield return "It starts with the shortest lives, and ends there if one shows the bug.";
         if (files.FindRequests(issue) is { } file)
         {
             yield return $"It sends these requests to {DescribeTarget(file)}"
@@ -77,7 +79,7 @@ internal static class IssueReport
             yield return Markdown.Block(RequestTrial.Shorten([.. file.DrawRound(1).SelectMany(Describe)])
                 .Select(line => RequestRow.Fill(line, Placeholders.ShownNamespace)));
         }
-        else
+        else if (issue.ReproducedBy is { } name)
         {
             var summary = files.FindScenario(issue)?.Description
                 ?? ScenarioCatalogue.All.FirstOrDefault(scenario => scenario.Name == name)?.Summary;
@@ -90,7 +92,7 @@ internal static class IssueReport
             yield return "This reproduction has not yet shown the bug on the real node.";
     }
 
-    private static string[] DescribeProof(KnownIssue issue, ReproFiles files) => issue.ReproducedBy is null ? [] :
+    private static string[] DescribeProof(KnownIssue issue, ReproFiles files) => !issue.CanBeReproduced ? [] :
     [
         "## Proof of a fix",
         "With `--against OLD_BUILD`, that command will:",

@@ -27,6 +27,10 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     /// <summary>All listed issues, including those marked as fixed.</summary>
     public List<KnownIssue> Issues => _entries.ConvertAll(entry => entry.Issue);
 
+    /// <summary>Names the issue's main reproduction.</summary>
+    public static string Name(KnownIssue issue) =>
+        issue.ReproducedBy ?? (issue.HasShortestLives ? ShortestLives.Name : "nothing");
+
     /// <summary>Loads the issue's reproduction file, or returns null if it has none of this kind.</summary>
     public RequestFile? FindRequests(KnownIssue issue) =>
         issue.ReproducedBy is { } name && RequestFile.IsPath(name) ? RequestFile.Parse(Read(issue, name), name) : null;
@@ -47,7 +51,7 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     /// <summary>Estimates the duration of an issue's reproduction on a build without the bug.</summary>
     public TimeSpan Estimate(KnownIssue issue) => FindUsualPlan(issue) is { } plan
         ? CampaignTimes.Usual(plan) * (issue.Reproduction?.Runs ?? 1)
-        : TimeSpan.FromSeconds(issue.ReproducedBy is null ? 0 : 10);
+        : TimeSpan.FromSeconds(issue.CanBeReproduced ? 10 : 0);
 
     /// <summary>Returns the signatures of all other open bugs, or null if the issue is unlisted.</summary>
     public HashSet<string>? FindOtherBugs(KnownIssue issue) => known.Listed.Any(one => one.Id == issue.Id)

@@ -57,7 +57,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             .Select(same => $"{same.Value} {same.Key}");
         Print(["", .. ColumnText.Fit(["id", "harm", "result", ""], cells), ""]);
         Print($"{string.Join(", ", counts)}.{Mark}");
-        return rows.Where(row => row.Issue.ReproducedBy is not null).Max(row => (Verdict?)row.Result.Verdict)
+        return rows.Where(row => row.Issue.CanBeReproduced).Max(row => (Verdict?)row.Result.Verdict)
             ?? Verdict.Unknown;
     }
 

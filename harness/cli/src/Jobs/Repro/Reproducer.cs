@@ -1,9 +1,11 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Judging;
@@ -32,7 +34,24 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
 
     private ReproFiles Files => field ??= new(Known);
 
-    public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
+    /// <summary>Tries the bug's shortest lives, which take seconds, and then its file or scenario.</summary>
+    public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop) =>
+        await RunLivesAsync(issue, stop) is { } lives && (lives.ShowsBug || issue.ReproducedBy is null)
+            ? lives
+            : await RunReproductionAsync(issue, stop);
+
+    private async Task<ReproResult?> RunLivesAsync(KnownIssue issue, CancellationToken stop)
+    {
+        var settings = Setup.ApplyTo(RandomPlans.Defaults);
+        if (!issue.HasShortestLives || settings.Unencrypted)
+            return null;
+        using var heartbeat = Announce(ShortestLives.Name);
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = LifeSession.CreateRunner(Template.Subject, settings, disks.Path);
+        return await new ShortestLives(issue, runner).RunAsync(Repeat, stop);
+    }
+
+    private async Task<ReproResult> RunReproductionAsync(KnownIssue issue, CancellationToken stop)
     {
         if (issue.ReproducedBy is not { } name)
         {
@@ -62,10 +81,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
         using var heartbeat = Announce(scenario);
         var run = await LaunchAsync(plan, known, known, stop);
-        if (Decide(run.Verdict) is { Verdict: Verdict.Unknown, LastingDoubt: null } first && !Passes(first))
+        if (ProofRetry.IsDue(Decide(run.Verdict)))
         {
-            // Most often the machine was busy.
-            RunStore.Discard(run.Folder);
+            await SetAsideAsync(run, stop);
             run = await LaunchAsync(plan, known, known, stop);
         }
 
@@ -138,12 +156,19 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             return new(Verdict.Unknown, $"{lack.Name} was not tested: {lack.Why}");
 
         // The entry recognizes the bug and counts its triggers. A replay of the run must not accept it.
-        var (tally, without) = (new ScenarioTally(issue, Repeat), Known.WithFixed([.. Known.Dropped, issue.Id]));
+        var tally = new ScenarioTally(issue, Repeat) { CountsSigns = IsInProof && Template.IsBase };
+        var without = Known.WithFixed([.. Known.Dropped, issue.Id]);
         for (var number = 0u; ; number++)
         {
             var plan = CreatePlan(number);
-            var run = await LaunchAsync(
-                plan, WithIssueActive(issue with { Nodes = [], Scenario = plan.Scenario?.Name }), without, stop);
+            var active = WithIssueActive(issue with { Nodes = [], Scenario = plan.Scenario?.Name });
+            var run = await LaunchAsync(plan, active, without, stop);
+            if (RejectsFix(run) && tally.FindProof(run.Verdict) is null && ProofRetry.IsDue(Decide(run.Verdict)))
+            {
+                await SetAsideAsync(run, stop);
+                run = await LaunchAsync(plan, active, without, stop);
+            }
+
             var result = tally.Add(run.Verdict, plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));
             if (result is not null && tally.FindProof(run.Verdict) is { } proof)
             {
@@ -153,9 +178,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
                 return result with { Details = [.. Describe(run, proof), await KeepAsync(run, stop)] };
             }
 
-            if (IsInProof && !Template.IsBase && Known.Of(run.Verdict) == Verdict.Invalid)
+            if (RejectsFix(run))
                 return await DescribeFailureAsync(run, issue.ReproducedBy!, stop);
-            if (result is { Verdict: Verdict.Unknown })
+            if (result is { Verdict: not Verdict.Valid })
                 return result with { Details = [await KeepAsync(run, stop)] };
             await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");
             if (Known.Of(run.Verdict) == Verdict.Invalid)
@@ -168,6 +193,19 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
 
         Plan CreatePlan(uint number) =>
             Files.CreatePlan(issue, Template.Subject, Setup, unchecked(Template.Plan.Seed + number));
+    }
+
+    private bool RejectsFix(JudgedRun run) => IsInProof && !Template.IsBase && Known.Of(run.Verdict) == Verdict.Invalid;
+
+    /// <summary>Says that a run is repeated, and keeps it if it has a violation.</summary>
+    private async Task SetAsideAsync(JudgedRun run, CancellationToken stop)
+    {
+        var why = Decide(run.Verdict).NewCauses is [var cause, ..] ? cause.What : "the run has no result";
+        await Output.WriteLineAsync($"  {ErrorLine.Of(why)}; load or an open bug can explain that, so it runs again");
+        if (Known.Of(run.Verdict) == Verdict.Invalid)
+            await Output.WriteLineAsync($"  {ErrorLine.Of(await KeepAsync(run, stop))}");
+        else
+            RunStore.Discard(run.Folder);
     }
 
     /// <summary>

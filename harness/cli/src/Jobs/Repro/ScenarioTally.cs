@@ -23,6 +23,9 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     private int _clean, _misses, _tries;
     private string? _sign;
 
+    /// <summary>Whether a trace that the entry recognizes shows the bug, even if no check fails.</summary>
+    public bool CountsSigns { get; init; }
+
     /// <summary>A clause that describes the latest run, for progress output.</summary>
     public string Progress { get; private set; } = "";
 
@@ -39,6 +42,8 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         var skipped = verdict.NotTested.FirstOrDefault(item =>
             faults.Contains(item.Name, StringComparer.Ordinal) && WasLeftOut(verdict, item));
         _sign ??= own.HasSigns ? own.Sign ?? "its entry found a trace" : null;
+        if (CountsSigns && _sign is not null)
+            return new(Verdict.Invalid, $"no check failed in run {_clean + _misses + 1}, but {_sign}");
         if (DescribeMiss(verdict, own, skipped) is { } miss)
         {
             Progress = $"not counted: {miss}";
