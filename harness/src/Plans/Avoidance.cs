@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
@@ -35,6 +36,11 @@ public sealed record Avoidance
 
     /// <summary>Whether the suite keeps moving the leaders of all Raft groups to one node.</summary>
     public bool LeadersApart { get; init; }
+
+    /// <summary>Whether the bug may show all the same, because the plan meets its trigger on purpose.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool Partial { get; init; }
 
     /// <summary>Arguments added to every node's command line.</summary>
     public ImmutableArray<string> NodeArgs { get; init; } = [];

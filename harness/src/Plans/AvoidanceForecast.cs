@@ -27,9 +27,15 @@ internal static class AvoidanceForecast
             : $"known issues remove {faults} from this scenario; to run all of it, add --drop-known {issues}";
     }
 
-    /// <summary>Returns the position of the last rollout step that must precede a fault's healing, or -1.</summary>
-    public static int LastStepBeforeHealing(Plan plan, FaultBeginStep fault) =>
-        LastStepBefore(plan, step => (step as FaultEndStep)?.Fault == fault.Id);
+    /// <summary>
+    /// Checks whether a rule's window would open while a fault is active. The step that opens it waits for the fault to
+    /// heal, and the healing waits for that step, so such a fault must not be injected.
+    /// </summary>
+    /// <param name="taken">The number of the plan's rollout steps that have started.</param>
+    /// <param name="hasOpened">Whether the window has opened before. Only a repeat of its first step reopens it.</param>
+    public static bool OpensBeforeHealing(Plan plan, FaultBeginStep fault, AvoidedFault rule, int taken, bool hasOpened) =>
+        ListStepsBefore(plan, step => (step as FaultEndStep)?.Fault == fault.Id).Skip(taken)
+            .Any(position => hasOpened ? position == rule.First : position >= rule.First);
 
     private static bool Removes(Plan plan, FaultBeginStep fault)
     {
@@ -37,13 +43,15 @@ internal static class AvoidanceForecast
             return true;
 
         // Where a fault with a time of its own falls depends on the speed of the rollout.
-        var reached = LastStepBefore(plan, step => step.Id == fault.Id);
+        var taken = ListStepsBefore(plan, step => step.Id == fault.Id);
+        var reached = taken.Append(-1).Max();
         return fault.When.At is not { Ticks: > 0 } && AvoidanceRules.Of(plan.Settings).Select(each => each.Rule).Any(rule =>
-            rule.Selects(fault.Fault)
-            && (rule.First <= reached ? reached < rule.Last : LastStepBeforeHealing(plan, fault) >= rule.First));
+            rule.Selects(fault.Fault) && (rule.AppliesAfter(reached + 1)
+                || OpensBeforeHealing(plan, fault, rule, taken.Count, hasOpened: rule.First <= reached)));
     }
 
-    private static int LastStepBefore(Plan plan, Predicate<Step> isTarget)
+    /// <summary>Returns the positions of the rollout steps that must precede a step, in the plan's order.</summary>
+    private static List<int> ListStepsBefore(Plan plan, Predicate<Step> isTarget)
     {
         var needed = new HashSet<string>(StringComparer.Ordinal);
         for (var index = plan.Steps.Length - 1; index >= 0; index--)
@@ -51,11 +59,15 @@ internal static class AvoidanceForecast
             var step = plan.Steps[index];
             if (!needed.Contains(step.Id) && !isTarget(step))
                 continue;
-            if (step is RolloutStep rollout)
-                return RolloutAction.Position(rollout.Action);
+            if (step is RolloutStep)
+            {
+                var steps = plan.Steps.Take(index + 1).OfType<RolloutStep>();
+                return [.. steps.Select(one => RolloutAction.Position(one.Action))];
+            }
+
             needed.UnionWith(step.When.Awaited);
         }
 
-        return -1;
+        return [];
     }
 }

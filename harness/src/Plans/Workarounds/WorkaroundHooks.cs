@@ -21,6 +21,9 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>Whether the workaround relies on applied writes surviving a kill.</summary>
     public virtual bool NeedsSyncedStore => false;
 
+    /// <summary>Whether the workaround must act between a key change and the next restart.</summary>
+    public virtual bool PreparesRestarts => false;
+
     /// <summary>Whether a node that joins a cluster with keys needs <see cref="BeforeJoinAsync"/>.</summary>
     public virtual bool PreparesNewcomers => false;
 

@@ -28,6 +28,8 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
 
     public override bool NeedsSyncedStore => true;
 
+    public override bool PreparesRestarts => true;
+
     private bool IsCovered => _covered == Volatile.Read(ref _changes);
 
     public override TimeSpan EstimateDelay(Fault fault) => fault.RestartsNodes ? RedialTime : TimeSpan.Zero;

@@ -72,7 +72,7 @@ public static class KnownCauses
            {
                Summary = issue.Summary,
                Try = issue.Try,
-               IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id),
+               IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id && !avoided.Partial),
                IsProvoked = issue.IsProvokedBy(plan.Scenario?.Name),
                Quarantines = issue.Quarantine?.AppliesTo(plan, timeline) == true ? issue.Quarantine.Checkers : [],
            },

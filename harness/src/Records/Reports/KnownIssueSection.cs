@@ -30,7 +30,7 @@ internal static class KnownIssueSection
         let declined = verdict.Issues.Where(outcome => outcome.Id == issue.Id).SelectMany(outcome => outcome.Declined).ToList()
         let hint = SuggestSignature(issue, verdict)
         where declined.Count > 0 || IsResembled(issue, verdict) || hint is not null
-        let isAvoided = run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id)
+        let isAvoided = run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id && !avoided.Partial)
             && !issue.Explanations.Any(explanation => explanation.EvenIfAvoided)
         let reason = declined.Count > 0 ? string.Join("; ", declined)
             : !IsResembled(issue, verdict) ? $"no cause has its signature; {hint}"

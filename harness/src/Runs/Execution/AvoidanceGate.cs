@@ -29,6 +29,9 @@ internal sealed class AvoidanceGate(
     /// <summary>The position of the furthest rollout step that has started.</summary>
     private int _reached = -1;
 
+    /// <summary>The number of the plan's rollout steps that have started or were dropped.</summary>
+    private int _taken;
+
     /// <summary>A task that completes when the pending waits to allow excluded faults again have ended.</summary>
     public Task Settling
     {
@@ -97,9 +100,9 @@ internal sealed class AvoidanceGate(
     /// are healed.
     /// </summary>
     /// <param name="done">Completes when the step is over.</param>
-    public Task EnterStepAsync(string action, Task done)
+    public Task EnterStepAsync(RolloutStep step, Task done)
     {
-        var position = RolloutAction.Position(action);
+        var position = RolloutAction.Position(step.Action);
         lock (_lock)
         {
             // A step that is taken again opens its own windows again.
@@ -108,6 +111,7 @@ internal sealed class AvoidanceGate(
             var opening = _windows.FindAll(window => !window.HasOpened && window.Rule.First <= position);
             opening.ForEach(window => window.HasOpened = true);
             _reached = Math.Max(_reached, position);
+            _taken = plan.Steps.OfType<RolloutStep>().TakeWhile(earlier => earlier.Id != step.Id).Count() + 1;
             foreach (var window in _windows.Where(window => !window.IsClosing && window.Rule.Last <= _reached))
             {
                 window.IsClosing = true;
@@ -148,7 +152,8 @@ internal sealed class AvoidanceGate(
     /// or would become excluded before it heals.
     /// </summary>
     private bool RulesOut(AvoidanceWindow window, FaultBeginStep step) =>
-        window.HasOpened ? !window.IsClosing : AvoidanceForecast.LastStepBeforeHealing(plan, step) >= window.Rule.First;
+        window is { HasOpened: true, IsClosing: false }
+        || AvoidanceForecast.OpensBeforeHealing(plan, step, window.Rule, _taken, window.HasOpened);
 
     /// <summary>The decision whether to inject or skip a fault.</summary>
     /// <param name="AvoidedBecause">Why the fault is left out; null if it is admitted.</param>

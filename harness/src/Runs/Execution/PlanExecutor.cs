@@ -259,7 +259,8 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private async Task TakeAsync(RolloutStep step, Context run)
     {
         var (progress, stop) = (_progress[step.Id], run.Interruption.Stop);
-        await run.Gate.EnterStepAsync(step.Action, progress.Done).WaitAsync(stop);
+        using (faults.Timeline.Waits.Begin($"faults to heal before the step {step.Action}"))
+            await run.Gate.EnterStepAsync(step, progress.Done).WaitAsync(stop);
         if (!await run.Workarounds.BeforeStepAsync(step.Action, Readiness, stop) && run.Optional.TryDropRest(step))
             return;
         _awaited[step.Id] = $"the step {step.Action}";

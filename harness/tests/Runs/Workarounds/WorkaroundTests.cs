@@ -244,7 +244,7 @@ public sealed class WorkaroundTests
         _control.Position = _ => new LogPosition(10, 10) { Leads = true };
         _control.EndlessTrouble = isRefused ? new GrpcException(GrpcStatus.FailedPrecondition, "no such key") : null;
 
-        await gate.EnterStepAsync(call.Action, done.Task);
+        await gate.EnterStepAsync(PlanSample.Rollout(call.Action), done.Task);
         await call.PrepareAsync(_cluster.Nodes[0], state, Limit, default);
         done.SetResult();
         var admission = await gate.EnterAsync(kill, () => { }, default);

@@ -32,11 +32,11 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     [
         Writes,
         new("restart", (script, node) => script.Do(new Kill(), 0, node)),
-        new("storage-rotation", (script, _) => script.Take(RolloutAction.RotateStorage, NextKey(script)))
+        Rotate("storage-rotation", RolloutAction.RotateStorage) with
         {
             Fits = settings => !settings.Unencrypted,
         },
-        new("raft-rotation", (script, _) => script.Take(RolloutAction.RotateRaft, NextKey(script)))
+        Rotate("raft-rotation", RolloutAction.RotateRaft) with
         {
             Fits = settings => settings is { Unencrypted: false, GroupCount: 1 },
             SurveyEntries = SnapshotEntries,
@@ -71,6 +71,12 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     public bool NeedsSstSnapshots { get; init; }
 
     public Predicate<PlanSettings> Fits { get; init; } = _ => true;
+
+    /// <summary>The rollout step that this activity repeats; null if it is no rotation.</summary>
+    public string? Rotation { get; private init; }
+
+    private static CrashTrigger Rotate(string name, string action) =>
+        new(name, (script, _) => script.Take(action, NextKey(script))) { Rotation = action };
 
     private static void ForceSnapshot(Script script, string node)
     {

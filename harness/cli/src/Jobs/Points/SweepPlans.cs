@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Points;
 using Elastickv.Jepsen.Nemesis.Scenarios;
@@ -51,8 +52,29 @@ internal sealed class SweepPlans(PlanSettings usual)
             InjectDuringTrigger(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
     });
 
-    public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills) =>
-        Create(seed, trigger.NeedsSstSnapshots, script => WriteKills(script, trigger, kills));
+    public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills)
+    {
+        var plan = Create(seed, trigger.NeedsSstSnapshots, script => WriteKills(script, trigger, kills));
+        return trigger.Rotation is { } action ? plan with { Settings = AllowKillsDuring(action, plan) } : plan;
+    }
+
+    /// <summary>
+    /// Lifts the rules that keep restarts out of a rotation. The workarounds stay, but they were made for restarts
+    /// between key changes, so their bugs may show. A rule with a wider window still removes the kills.
+    /// </summary>
+    private static PlanSettings AllowKillsDuring(string rotation, Plan plan)
+    {
+        var settings = plan.Settings with { Avoid = [.. plan.Settings.Avoid.Select(Relax)] };
+        return settings.Workarounds.Aggregate(settings, (now, one) => one.AdaptScenario(now, settings, plan.Steps));
+
+        Avoidance Relax(Avoidance old) =>
+            old.Faults.Any(IsLifted) || WorkaroundCatalogue.Create(old).Any(one => one.PreparesRestarts)
+                ? old with { Faults = old.Faults.RemoveAll(IsLifted), Partial = true }
+                : old;
+
+        bool IsLifted(AvoidedFault rule) =>
+            (rule.Fault, rule.From, rule.Until) == (AvoidedFault.Restarts, rotation, rotation);
+    }
 
     private static void WriteKills(Script script, CrashTrigger trigger, IEnumerable<KillAtPoint> kills)
     {
