@@ -50,7 +50,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
         }
     }
 
-    private static bool IsFatal(string line) =>
+    internal static bool IsFatal(string line) =>
         FatalWords.Any(words => line.Contains(words, StringComparison.OrdinalIgnoreCase));
 
     private async Task<bool> IsClosedAsync(INode node, CancellationToken cancellationToken)

@@ -87,8 +87,18 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     /// Waits for a possible exit after an admin call fails unexpectedly, since a halting node still responds for a
     /// while.
     /// </summary>
-    private static Task<bool> AwaitHaltAsync(INode node, CancellationToken stop) => Repeat.UntilAsync(
-        _ => Task.FromResult(node.State != NodeState.Running), Poll, HaltTimeout, TimeProvider.System, stop);
+    private async Task AwaitHaltAsync(INode node, CancellationToken stop)
+    {
+        var probe = HaltProbe.Create(node);
+        await Repeat.UntilAsync(HasEndedAsync, Poll, HaltTimeout, TimeProvider.System, stop);
+        if (node.State != NodeState.Running)
+            return;
+        await _steering.AwaitExitsAsync(stop);
+        await ExitWatcher.EndHaltedAsync(Watched.Where(one => one.State == NodeState.Running), stop);
+
+        async Task<bool> HasEndedAsync(CancellationToken token) =>
+            node.State != NodeState.Running || await probe.HasLoggedHaltAsync(token);
+    }
 
     private string Fill(string placeholder, Request request)
     {

@@ -44,18 +44,19 @@ internal sealed class ClusterSteering(ICluster cluster)
         foreach (var group in Enumerable.Range(1, cluster.Groups))
         {
             var control = _control.ForGroup(group);
-            ulong? goal = null;
-            await WaitAsync(IsReplicatedAsync, RestTimeout, stop);
+            var (goal, awaited) = ((LogPosition?)null, Running);
+            if (!await WaitAsync(IsReplicatedAsync, RestTimeout, stop))
+                await ExitWatcher.EndHaltedAsync(awaited, stop, (group, goal?.Committed ?? 0));
 
             async Task<bool> IsReplicatedAsync()
             {
                 if (await control.FindLeaderAsync(TimeSpan.Zero, stop) is not { } leader)
                     return !Running.Any();
-                goal ??= (await control.GetPositionAsync(leader, CallTimeout, stop)).Logged;
+                var position = goal ?? await control.GetPositionAsync(leader, CallTimeout, stop);
                 var members = await ListMembersAsync(leader, group, stop);
-                var positions = await Task.WhenAll(Running.Where(node => members.Any(one => one.Id == node.Id))
-                    .Select(node => control.GetPositionAsync(node, CallTimeout, stop)));
-                return positions.All(one => (one.Leads || one.Follows) && one.Applied >= goal);
+                (goal, awaited) = (position, Running.Where(node => members.Any(one => one.Id == node.Id)));
+                var all = await Task.WhenAll(awaited.Select(node => control.GetPositionAsync(node, CallTimeout, stop)));
+                return all.All(one => (one.Leads || one.Follows) && one.Applied >= position.Logged);
             }
         }
     }
@@ -93,12 +94,17 @@ internal sealed class ClusterSteering(ICluster cluster)
 
     /// <summary>
     /// Waits, up to a timeout, for nodes that are shutting down to exit, as one may after returning an error.
+    /// Kills those that stay halted.
     /// </summary>
-    public Task AwaitExitsAsync(CancellationToken stop) => Task.WhenAll(Running.Select(node => WaitAsync(
-        async () => node.State != NodeState.Running
-            || (await new RaftAdmin(node.Admin).StatusAsync(CallTimeout, stop)).State != Proto.RaftAdminState.Shutdown,
-        RestTimeout,
-        stop)));
+    public async Task AwaitExitsAsync(CancellationToken stop)
+    {
+        var areSettled = await Task.WhenAll(Running.Select(node => WaitAsync(() => IsSettledAsync(node), RestTimeout, stop)));
+        if (areSettled.Contains(false))
+            await ExitWatcher.EndHaltedAsync(Running, stop);
+
+        async Task<bool> IsSettledAsync(INode node) => node.State != NodeState.Running
+            || (await new RaftAdmin(node.Admin).StatusAsync(CallTimeout, stop)).State != Proto.RaftAdminState.Shutdown;
+    }
 
     private static Task<bool> WaitAsync(Func<Task<bool>> isDone, TimeSpan timeout, CancellationToken stop)
     {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -5,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Detects node exits caused by requests, and kills a node that uses too much memory.</summary>
+/// <summary>Detects node exits caused by requests, and kills a node that has halted or uses too much memory.</summary>
 internal static class ExitWatcher
 {
     private const long MaxResidentBytes = 3L << 30;
@@ -13,6 +14,9 @@ internal static class ExitWatcher
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
     private static readonly NodeError TooLarge = new("killed with over 3 GiB of memory", "out of memory");
+
+    /// <summary>The errors of the nodes that were killed because they had halted.</summary>
+    private static readonly ConditionalWeakTable<NodeExit, NodeError> Halts = [];
 
     /// <summary>Awaits the replies and attributes lost ones to a node exit, if any.</summary>
     public static async Task<List<Reply>> WatchAsync(
@@ -53,11 +57,26 @@ internal static class ExitWatcher
         return error;
     }
 
+    /// <summary>Kills the nodes that live but have halted. Each then counts as having exited by itself.</summary>
+    /// <param name="committed">See <see cref="HaltProbe.Committed"/>.</param>
+    public static async Task EndHaltedAsync(
+        IEnumerable<INode> running, CancellationToken stop, (int Group, ulong Index) committed = default)
+    {
+        var found = await Task.WhenAll(running.Select(
+            async node => (Node: node, Halt: await HaltProbe.Create(node, committed).FindHaltAsync(stop))));
+        foreach (var (node, halt) in found.Where(one => one.Halt is not null))
+        {
+            await node.KillAsync(stop);
+            Halts.AddOrUpdate(node.LastExit!, halt!);
+        }
+    }
+
     /// <summary>Returns the error of the first node that exited unexpectedly, or null.</summary>
     public static NodeError? FindExit(IEnumerable<INode> nodes) => nodes
-        .Where(node => node is { State: not NodeState.Running, LastExit.Requested: false })
-        .Select(node => ReadError(node.LastExit!))
-        .FirstOrDefault();
+        .Where(node => node.State != NodeState.Running)
+        .Select(node => node.LastExit).OfType<NodeExit>()
+        .Select(exit => !exit.Requested ? ReadError(exit) : Halts.TryGetValue(exit, out var halt) ? halt : null)
+        .FirstOrDefault(error => error is not null);
 
     public static NodeError ReadError(NodeExit exit) =>
         NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "");
