@@ -72,6 +72,11 @@ public static class CommandLine
             await error.WriteLineAsync("Cancelled.");
             return ExitCode.Unknown;
         }
+        catch (DeadlineException exception)
+        {
+            await error.WriteLineAsync(ErrorLine.Of($"UNKNOWN: {exception.Message}."));
+            return ExitCode.Unknown;
+        }
         catch (EngineException exception) when (exception.Status is not null)
         {
             await error.WriteLineAsync($"the Docker Engine rejected a request that the run depends on: {ErrorLine.Of(exception.Message)}. "

@@ -34,7 +34,14 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
     public static NodeTuning Tune(NodeTuning tuning, int groups) =>
         tuning with { Groups = groups, SnapshotCount = LifeCalls.SnapshotCount, CatchUpEntries = 1 };
 
-    public async Task<LifeOutcome> RunAsync(Life life, bool isReplay, CancellationToken stop)
+    public Task<LifeOutcome> RunAsync(Life life, bool isReplay, CancellationToken stop) =>
+        new Deadline($"the life \"{life}\"", Deadline.StepLimit)
+        {
+            Time = time,
+            FindAwaited = () => $"the step \"{_running?.State.Life?.Step.Name ?? life.World}\"",
+        }.RunAsync(end => TakeStepsAsync(life, isReplay, end), stop);
+
+    private async Task<LifeOutcome> TakeStepsAsync(Life life, bool isReplay, CancellationToken stop)
     {
         var origin = await FindOriginAsync(life.World, stop);
         var state = isReplay ? origin.State : FindState(life) ?? origin.State;

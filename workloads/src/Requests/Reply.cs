@@ -15,6 +15,9 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     /// <summary>The node's exit error if it crashed instead of replying.</summary>
     public NodeError? Exit { get; init; }
 
+    /// <summary>Whether there is no reply because the cluster could not be set up.</summary>
+    public bool LacksCluster { get; init; }
+
     public bool IsLost => Loss is not null;
 
     public bool IsTimeout => Loss is "timeout" or "DeadlineExceeded";

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -34,6 +35,12 @@ internal sealed record Route(string Name, int Nodes, int Groups, string Descript
 
     /// <summary>An optional configuration setting for the cluster's nodes.</summary>
     public SettingRow? Setting { get; init; }
+
+    /// <summary>
+    /// A key that the cluster can write. If two nodes lead, it lies beside the test keys, because elastickv refuses a
+    /// write whose key and row have different leaders (U-23).
+    /// </summary>
+    public string ProbeKey => Name == SplitLeaders.Name ? "t1" : ProbeWrite.Key;
 
     /// <exception cref="FormatException">There is none of that name.</exception>
     public static Route Parse(string name) => All.FirstOrDefault(route => route.Name == name)

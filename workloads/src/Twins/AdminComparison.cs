@@ -29,6 +29,10 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private readonly List<(Suspect Suspect, TwinDifference Difference)> _found = [];
     private readonly Dictionary<string, TwinDifference> _corrected = new(StringComparer.Ordinal);
     private readonly HashSet<string> _oddLines = new(StringComparer.Ordinal);
+
+    /// <summary>The first rows of the clusters that neither build can set up.</summary>
+    private readonly HashSet<string> _unusable = new(StringComparer.Ordinal);
+
     private TimeSpan _shrinking;
 
     public DifferenceJudge Judge { get; init; } = new();
@@ -46,22 +50,27 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public Action<string> Progress { get; init; } = _ => { };
 
+    /// <summary>Whether the candidate exits or hangs, so that further clusters would mostly wait for it.</summary>
+    private bool HasFailedNode => Judge.HasFailedNode(pair) || _found.Exists(one => EndsCandidate(one.Suspect));
+
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
         var (began, lifecycles) = (time.GetTimestamp(), Lifecycle.List(table, new SeededRandom(report.Seed), SendsAll));
-        var (done, reached) = (0, 0);
+        var (done, reached, late) = (0, 0, 0);
         foreach (var lifecycle in lifecycles)
         {
             var isDue = !lifecycle.IsOptional || SendsAll || (SendsStarts && lifecycle.Tier == SectionTier.More);
-            if (time.GetElapsedTime(began) >= (isDue ? duration + MaxOvertime : duration))
+            var isLate = time.GetElapsedTime(began) >= (isDue && !HasFailedNode ? duration + MaxOvertime : duration);
+            late += isLate ? 1 : 0;
+            if (isLate || _unusable.Contains(NameCluster(lifecycle)))
                 continue;
             Progress($"admin: cluster {++done} of {lifecycles.Count}, {lifecycle.Name}");
             var trial = await CompareAsync(lifecycle, stop);
             reached += lifecycle.IsOptional ? 0 : trial.Comparable;
         }
 
-        if (done < lifecycles.Count)
-            _ledger.Omit($"admin: {lifecycles.Count - done} of {lifecycles.Count} clusters, for lack of time");
+        if (late > 0)
+            _ledger.Omit($"admin: {late} of {lifecycles.Count} clusters, for lack of time");
         var planned = lifecycles.Where(one => !one.IsOptional).Sum(one => one.Sequence.Requests.Length);
         report = report with
         {
@@ -74,6 +83,11 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         var stored = $"admin: the base's answers were stored for {pair.CacheHits} of {done} clusters";
         return Judge.AddExits(pair.CacheHits > 0 ? report with { Notes = report.Notes.Add(stored) } : report, pair);
     }
+
+    private static string NameCluster(Lifecycle lifecycle) =>
+        $"{AdminRow.Start} {lifecycle.Sequence.Requests[0].Arguments}";
+
+    private static bool EndsCandidate(Suspect suspect) => suspect is { Actual.IsLost: true, EndsBoth: false };
 
     private static bool ChangesState(Reply reply) =>
         !AdminRow.IsCall(reply.Sent) || (!AdminRow.IsRead(reply.Sent) && !reply.IsError);
@@ -115,6 +129,15 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private async Task<Trial> CompareAsync(Lifecycle lifecycle, CancellationToken stop)
     {
         var trial = await pair.SendOrRecallAsync(lifecycle.Sequence, Logs, stop);
+        if (trial.LacksBothClusters)
+        {
+            var what = $"admin: calls after {NameCluster(lifecycle)}, which cannot be set up: {trial.SetupFailure}";
+            _unusable.Add(NameCluster(lifecycle));
+            _ledger.Omit(what);
+            Judge.Warn($"not compared: {what}");
+            return trial;
+        }
+
         var hasOddLines = !_oddLines.IsSupersetOf(ListOddLines(minClusters: 1));
         var isOpen = hasOddLines || ListSuspects(trial) is not [] || trial.Baseline[^1] is { IsLost: true, Exit: null };
         for (var count = 1; isOpen && count < MaxTrials; count++)
@@ -196,9 +219,12 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         }
 
         var trial = last.Trial;
-        for (var count = 1; count <= Replays && suspects.Count > 0; count++)
+
+        // An unlisted exit fails even if no replay repeats it.
+        var replays = Judge.HasFailedNode(pair) && suspects.TrueForAll(one => one.Actual.Exit is not null) ? 1 : Replays;
+        for (var count = 1; count <= replays && suspects.Count > 0; count++)
         {
-            Progress($"admin: replay {count} of {Replays}; differences: {suspects.Count}");
+            Progress($"admin: replay {count} of {replays}; differences: {suspects.Count}");
             trial = await pair.SendAsync(last.Sequence with { Requests = [.. requests] }, stop);
             suspects = suspects.FindAll(one => Repeats(one, trial, places[one.At]));
         }
@@ -207,7 +233,10 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         {
             var at = places[suspect.At];
             var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
-            var shrunk = await ShrinkAsync(new(trial with { Sequence = trial.Sequence.Take(at + 1) }, at), stop);
+            var replayed = new Suspect(trial with { Sequence = trial.Sequence.Take(at + 1) }, at);
+            if (EndsCandidate(suspect))
+                Judge.Proven?.Invoke(Judge.Describe(replayed with { Opinion = judged.Opinion }, again: null));
+            var shrunk = await ShrinkAsync(replayed, stop);
 
             // Shrinking is time-limited, so the approval line comes from the unshrunk lifecycle to stay stable.
             var (whole, shown) = (Judge.Describe(judged, trial.Candidate[at]), Judge.Describe(shrunk, again: null));

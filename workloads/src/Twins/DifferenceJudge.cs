@@ -29,6 +29,9 @@ internal sealed class DifferenceJudge
     /// <summary>A callback for the first failure that replays confirm, invoked on any thread.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
+    /// <summary>Shows a line about something that cannot be compared.</summary>
+    public Action<string> Warn { get; init; } = _ => { };
+
     public IEnumerable<string> FixedIds =>
         Listed.Select(issue => issue.Id).Except(Known.Select(issue => issue.Id), StringComparer.Ordinal);
 

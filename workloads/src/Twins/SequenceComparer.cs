@@ -14,6 +14,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
 
     private readonly HashSet<Request> _unanswered = [];
     private readonly Dictionary<Route, int> _losses = [];
+    private readonly HashSet<Route> _unusable = [];
     private readonly OverlapCheck _overlaps = new(pair, ledger);
 
     /// <summary>The operations to skip, mapped to the known issues that require it.</summary>
@@ -46,6 +47,8 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
             for (var waiting = same.ToList(); waiting.Count > 0 && IsOpen(same.Key);)
             {
                 var trials = await pair.SendTogetherAsync(waiting.ConvertAll(Reduce), usesStore: true, stop);
+                if (trials[0].LacksBothClusters)
+                    GiveUpRoute(trials[0]);
                 var (byEquality, hasLoss) = (trials.ToLookup(one => one.IsEqual), trials.Exists(one => one.HasLoss));
                 var departures = new List<Suspect>();
                 waiting = [];
@@ -104,7 +107,10 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
                 break;
         }
 
-        RecordLoss(trial);
+        if (trial.SetupFailure is null)
+            RecordLoss(trial);
+        else
+            GiveUpRoute(trial);
 
         // A write that is known to differ would hide the other causes in its sequence.
         var rest = sequence.Without(suspects.IsWriter);
@@ -116,7 +122,16 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     private static Request Generalize(Request request) =>
         request.Variation is null ? request : request with { Arguments = "" };
 
-    private bool IsOpen(Route route) => _losses.GetValueOrDefault(route) < MaxRouteLosses;
+    private bool IsOpen(Route route) => !_unusable.Contains(route) && _losses.GetValueOrDefault(route) < MaxRouteLosses;
+
+    /// <summary>Leaves out a route whose cluster cannot be set up, since each try waits for its timeouts.</summary>
+    private void GiveUpRoute(Trial trial)
+    {
+        var what = $"requests{trial.Sequence.Route.Description}, whose cluster cannot be set up: {trial.SetupFailure}";
+        _unusable.Add(trial.Sequence.Route);
+        ledger.Omit(what);
+        judge.Warn($"not compared: {what}");
+    }
 
     private string? FindIssue(Trial trial) =>
         DifferenceJudge.FindIssue(trial.Baseline.LastOrDefault()?.Exit, judge.Known.Concat(judge.Listed));

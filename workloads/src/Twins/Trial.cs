@@ -20,6 +20,11 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
 
     public bool HasLoss => Baseline is [.., { IsLost: true }] || Candidate is [.., { IsLost: true }];
 
+    /// <summary>Why the cluster of either build could not be set up; null if both were.</summary>
+    public string? SetupFailure => Baseline.Concat(Candidate).FirstOrDefault(reply => reply.LacksCluster)?.Loss;
+
+    public bool LacksBothClusters => Baseline is [{ LacksCluster: true }] && Candidate is [{ LacksCluster: true }];
+
     public Trial Swap() => new(Sequence, Candidate, Baseline);
 
     public bool Differs(int at) => at < Comparable && !Baseline[at].Matches(Candidate[at]);

@@ -23,7 +23,7 @@ internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
 
     /// <summary>Whether a run failed because its build is missing, does not start, or cannot run the plan.</summary>
     public static bool IsUnusableBuild(Exception failure) =>
-        failure is ClusterException or NodeFlagsException or PlanException;
+        failure is ClusterException or NodeFlagsException or PlanException or DeadlineException;
 
     public async Task<RunSample> RunAsync(RolloutRequest request, CancellationToken end)
     {

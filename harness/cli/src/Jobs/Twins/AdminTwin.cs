@@ -50,7 +50,8 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
     public Task<List<Reply>> SendRowAsync(Request row, string space, ReplyFilter filter, CancellationToken stop) =>
         ExitWatcher.WatchAsync(
             row.Operation == AdminRow.Start ? [] : Watched,
-            TrySendAsync(Placeholders.Fill(row, space, filter.FindField), filter, stop),
+            new Deadline($"the step {row.Name}", Deadline.StepLimit).RunAsync(
+                end => TrySendAsync(Placeholders.Fill(row, space, filter.FindField), filter, end), stop),
             stop);
 
     public async Task DiscardAsync()
@@ -94,7 +95,8 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
         }
         catch (Exception failure) when (failure is ClusterException or GrpcException or FormatException)
         {
-            return [Reply.CreateLost(request, failure.Message)];
+            var lost = Reply.CreateLost(request, failure.Message);
+            return [lost with { LacksCluster = request.Operation == AdminRow.Start }];
         }
     }
 }

@@ -30,35 +30,9 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
 
     /// <summary>Returns a cluster that has acknowledged a write.</summary>
     /// <exception cref="ClusterException">None can be started.</exception>
-    public async Task<ICluster> OpenAsync(CancellationToken stop)
-    {
-        if (_cluster?.Cluster is { } open && IsUp(open))
-            return open;
-        await DiscardAsync();
-        if (Directory.Exists(folder))
-            Directory.Delete(folder, recursive: true);
-        var own = Route == Route.Direct ? settings : settings with
-        {
-            Groups = Route.Groups,
-            NodeArgs =
-                Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
-            NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
-        };
-        _cluster = await BenchCluster.StartAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
-        _isWatched = true;
-        var steering = await SteerAsync(_cluster.Cluster, stop);
-
-        // The Raft envelope needs a single group.
-        var isLone = _cluster.Cluster is { Nodes.Count: 1, Groups: 1 };
-        IEnumerable<string> steps =
-            isLone ? RolloutAction.InOrder : [RolloutAction.Bootstrap, RolloutAction.EnableStorageEnvelope];
-        await _cluster.RollOutAsync(settings.Unencrypted ? [] : steps, stop);
-        if (!isLone)
-            await (settings.Unencrypted ? steering.ReplicateAsync(stop) : steering.SettleAsync(stop));
-        foreach (var node in _cluster.Cluster.Nodes)
-            await AwaitWriteAsync(node.Redis, stop);
-        return _cluster.Cluster;
-    }
+    public async Task<ICluster> OpenAsync(CancellationToken stop) => _cluster?.Cluster is { } open && IsUp(open)
+        ? open
+        : await new Deadline($"the set-up of {subject.Node}", Deadline.StepLimit).RunAsync(SetUpAsync, stop);
 
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
@@ -139,6 +113,34 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
         return await sender.SendAsync(sequence, space, stop);
     }
 
+    private async Task<ICluster> SetUpAsync(CancellationToken stop)
+    {
+        await DiscardAsync();
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+        var own = Route == Route.Direct ? settings : settings with
+        {
+            Groups = Route.Groups,
+            NodeArgs =
+                Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
+            NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
+        };
+        _cluster = await BenchCluster.StartAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
+        _isWatched = true;
+        var steering = await SteerAsync(_cluster.Cluster, stop);
+
+        // The Raft envelope needs a single group.
+        var isLone = _cluster.Cluster is { Nodes.Count: 1, Groups: 1 };
+        IEnumerable<string> steps =
+            isLone ? RolloutAction.InOrder : [RolloutAction.Bootstrap, RolloutAction.EnableStorageEnvelope];
+        await _cluster.RollOutAsync(settings.Unencrypted ? [] : steps, stop);
+        if (!isLone)
+            await (settings.Unencrypted ? steering.ReplicateAsync(stop) : steering.SettleAsync(stop));
+        foreach (var node in _cluster.Cluster.Nodes)
+            await AwaitWriteAsync(node.Redis, stop);
+        return _cluster.Cluster;
+    }
+
     private void RecordExit()
     {
         if (!_isWatched || ExitWatcher.FindExit(_cluster?.Cluster.Nodes ?? []) is not { } exit)
@@ -158,7 +160,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
     private async Task AwaitWriteAsync(IPEndPoint redis, CancellationToken stop)
     {
         var (time, began) = (TimeProvider.System, TimeProvider.System.GetTimestamp());
-        while (await ProbeWrite.TimeAsync(redis, ProbeWrite.Key, ReadyTimeout, time, stop) is null)
+        while (await ProbeWrite.TimeAsync(redis, Route.ProbeKey, ReadyTimeout, time, stop) is null)
         {
             if (time.GetElapsedTime(began) > ReadyTimeout)
                 throw new ClusterException($"{subject.Node} takes no writes: investigate with rollout --faults none.");

@@ -27,7 +27,7 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
         }
         catch (Exception failure) when (IsFailedStart(failure, sequence))
         {
-            return [.. sequence.Requests.Take(1).Select(request => Reply.CreateLost(request, failure.Message))];
+            return [.. sequence.Requests.Take(1).Select(request => Lose(request, failure))];
         }
     }
 
@@ -40,8 +40,8 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
         }
         catch (Exception failure) when (IsFailedStart(failure, batch[0].Sequence))
         {
-            // The first is then sent alone, which reports the failure.
-            return [[Reply.CreateLost(new("", ""), failure.Message)], .. batch.Skip(1).Select(_ => new List<Reply>())];
+            // If the other build has a cluster, the first is then sent alone, which reports the difference.
+            return [[Lose(new("", ""), failure)], .. batch.Skip(1).Select(_ => new List<Reply>())];
         }
     }
 
@@ -53,8 +53,11 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
 
     public async ValueTask DisposeAsync() => await DiscardAsync();
 
+    private static Reply Lose(Request request, Exception failure) =>
+        Reply.CreateLost(request, failure.Message) with { LacksCluster = true };
+
     private static bool IsFailedStart(Exception failure, RequestSequence sequence) =>
-        failure is ClusterException or NodeFlagsException && sequence.Route != Route.Direct;
+        failure is ClusterException or NodeFlagsException or DeadlineException && sequence.Route != Route.Direct;
 
     private ClusterTwin Find(Route route)
     {
