@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -24,8 +25,7 @@ internal static class QuarantinedChecks
             .Select(finding => finding.Key)
             .ToHashSet(StringComparer.Ordinal);
         var violations = result.Violations.ToLookup(finding =>
-            KindCatalogue.Of(finding.Kind).CanBeQuarantined && !unlisted.Contains(finding.Key)
-            && !context.Evidence.OperationsOf(finding).Any(reply => DecryptionFailures.Matches(reply.Error)));
+            !unlisted.Contains(finding.Key) && CanCover(finding, context.Evidence.OperationsOf(finding)));
         var (covered, left) = (violations[true].ToList(), violations[false].ToList());
         if (left.Find(finding => !unlisted.Contains(finding.Key)) is { } beyond)
             context.Decline($"a quarantine covers only consistency and availability, not {beyond.Kind}");
@@ -55,6 +55,11 @@ internal static class QuarantinedChecks
             NotTested = [.. gaps],
         };
     }
+
+    /// <summary>Checks whether a violation may be set aside without proof of its cause.</summary>
+    public static bool CanCover(Finding finding, IEnumerable<Operation> replies) =>
+        KindCatalogue.Of(finding.Kind).CanBeQuarantined && !IssueExplanation.IsRace(finding.Diagnosis)
+        && !replies.Any(reply => DecryptionFailures.Matches(reply.Error));
 
     /// <summary>Returns the checkers whose violations were made inconclusive by an issue's quarantine.</summary>
     public static ImmutableArray<string> FindCheckers(IEnumerable<CheckResult> results, string issue) =>

@@ -87,7 +87,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         [
             .. from context in contexts
                let outcome = context.Outcome with { Sign = IssueSigns.Find(context) }
-               where outcome.HasSigns || context.Issue.IsProvoked || (isInvalid && !outcome.Declined.IsEmpty)
+               where outcome.HasSigns || context.Issue.IsProvoked
+                   || (isInvalid && (outcome.Triggers > 0 || !outcome.Declined.IsEmpty))
                select outcome with
                {
                    Triggers = context.Issue is { IsProvoked: true, Try: { } real }

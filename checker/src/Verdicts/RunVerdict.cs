@@ -46,6 +46,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>The number of each workload's requests that were actually checked. Empty in old verdicts.</summary>
     internal ImmutableArray<DecidedShare> Shares { get; init; } = [];
 
+    /// <summary>The result of repeating the plan; null unless the only new violation did not recur.</summary>
+    internal SeenOnce? SeenOnce { get; init; }
+
     /// <summary>
     /// Runs all checkers. One that throws yields <see cref="Verdict.Unknown"/> without affecting the others, except
     /// that cancellation propagates to the caller.

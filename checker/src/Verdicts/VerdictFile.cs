@@ -35,6 +35,7 @@ public static class VerdictFile
         JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);
         JsonFields.WriteRecordsIfAny(json, "requests", verdict.Requests);
         JsonFields.WriteRecordsIfAny(json, "shares", verdict.Shares);
+        JsonFields.WriteRecordsIfAny<SeenOnce>(json, "seen-once", verdict.SeenOnce is { } once ? [once] : []);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }

@@ -17,6 +17,7 @@ internal static class VerdictParser
         Recoveries = JsonFields.Records<RecoveryTime>(root, "recoveries"),
         Requests = JsonFields.Records<RequestCount>(root, "requests"),
         Shares = JsonFields.Records<DecidedShare>(root, "shares"),
+        SeenOnce = JsonFields.Records<SeenOnce>(root, "seen-once").FirstOrDefault(),
         Situations = SituationJson.Parse(root),
     };
 

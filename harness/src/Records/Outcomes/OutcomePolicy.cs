@@ -76,6 +76,7 @@ public sealed record OutcomePolicy
             ComparisonResult.Undecided => OutcomeReason.ComparisonUndecided,
             ComparisonResult.NoWorse or ComparisonResult.NoWorseButUntested => null,
             _ when verdict.Verdict != Verdict.Invalid => null,
+            _ when AcceptsKnown && verdict.SeenOnce is { Accepted: true } && found.NewCauses.Length == 1 => null,
             _ when !found.NewCauses.IsEmpty || found.KnownCauses.IsEmpty => OutcomeReason.NewCause,
             _ => AcceptsKnown ? null : OutcomeReason.KnownNotAccepted,
         };
@@ -96,6 +97,7 @@ public sealed record OutcomePolicy
         if (HasLostFaults(verdict))
             return OutcomeReason.NotTested;
         return isCompared ? OutcomeReason.SameAsBase
+            : !found.NewCauses.IsEmpty ? OutcomeReason.SeenOnce
             : found.KnownCauses.IsEmpty ? OutcomeReason.NoViolation
             : OutcomeReason.OnlyKnownIssues;
     }

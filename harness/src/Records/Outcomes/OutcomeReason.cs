@@ -43,4 +43,7 @@ public enum OutcomeReason
 
     /// <summary>Unknown: the suite could not carry out the run.</summary>
     NotCarriedOut,
+
+    /// <summary>Valid: the only new violation did not recur, and <c>--accept-rare</c> makes it a warning.</summary>
+    SeenOnce,
 }

@@ -24,7 +24,7 @@ public sealed record RunOutcome(OutcomeReason Reason)
     public Verdict Verdict => Reason switch
     {
         OutcomeReason.NoViolation or OutcomeReason.OnlyKnownIssues => Verdict.Valid,
-        OutcomeReason.DecidedElsewhere or OutcomeReason.SameAsBase => Verdict.Valid,
+        OutcomeReason.DecidedElsewhere or OutcomeReason.SameAsBase or OutcomeReason.SeenOnce => Verdict.Valid,
         OutcomeReason.NewCause or OutcomeReason.KnownNotAccepted or OutcomeReason.WorseThanBase => Verdict.Invalid,
         _ => Verdict.Unknown,
     };

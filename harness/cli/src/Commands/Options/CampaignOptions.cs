@@ -20,7 +20,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
     private readonly Option<string?> _budget = new("--budget")
     {
-        Description = "Time limit, such as 90s, 30m or 1h30m. "
+        Description = "Time limit of the runs, such as 90s, 30m or 1h30m. "
             + "[default: 1h for nightly, 10m30s for pull-request and 5m more with --diff, otherwise none]",
     };
 
@@ -70,6 +70,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         Description = "Lists the stages and runs with their time, and starts no node.",
     };
 
+    private readonly AcceptRareOption _acceptRare = new();
     private readonly RequestsOption _requests = new();
     private readonly ScenariosOption _scenarios = new();
     private readonly NodeSetupOptions _setup = new();
@@ -86,7 +87,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
         .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios, _separate,
-        _failFast, _dryRun,
+        _failFast, _dryRun, _acceptRare,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -142,6 +143,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 },
                 Kind = kind,
                 FailsFast = parsed.GetValue(_failFast),
+                AcceptsRare = parsed.GetValue(_acceptRare),
                 IsDryRun = parsed.GetValue(_dryRun),
                 Added = kind.IsFile ? planners[0].Planner.ListAdded(definition, runs) : [],
                 AllRuns = runs,

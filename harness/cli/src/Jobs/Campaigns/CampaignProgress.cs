@@ -42,6 +42,7 @@ internal sealed class CampaignProgress(
             outcome.Outcome switch
             {
                 { Verdict: Verdict.Invalid } => "INVALID",
+                { Verdict: Verdict.Valid, NewCauses.IsEmpty: false } => "warning",
                 { Reason: OutcomeReason.PreventedByKnownIssue or OutcomeReason.NotTested } => "partial",
                 _ => VerdictName.Of(outcome.Verdict),
             },
@@ -75,6 +76,7 @@ internal sealed class CampaignProgress(
                 { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",
                 _ => OutcomeText.Reason(outcome),
             },
+            outcome.Judgement?.SeenOnce is null ? "" : SeenOnce.Label,
             decided.KnownCauses.IsEmpty ? "" : $"{decided.KnownCauses.Length} known",
         ];
         return string.Join("; ", parts.Where(part => part.Length > 0));

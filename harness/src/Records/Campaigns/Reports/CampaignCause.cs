@@ -34,10 +34,17 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>Whether a known issue covers the cause, and any comparison with a base build passed.</summary>
     public bool IsKnown => CauseIdentity.IsCovered(Cause) && Compared is null or { Verdict: Verdict.Valid };
 
+    /// <summary>The result of repeating its run; null unless the cause is new and no repeat showed it.</summary>
+    public SeenOnce? SeenOnce => CauseIdentity.IsCovered(Cause) ? null : Quickest.Judgement!.SeenOnce;
+
+    /// <summary>Whether the cause passes because it was seen only once.</summary>
+    public bool IsWarning => SeenOnce is { Accepted: true };
+
     /// <summary>A one-line description with the status, run count and known issue.</summary>
     public string Title => (Status is null ? "" : $"[{Status}] ")
         + (Compared is null ? "" : $"[{Compared.FormatStatus()}] ")
         + ShortText.Of(Cause.What)
+        + (SeenOnce is null ? "" : $", {SeenOnce.Label}")
         + (Runs == 1 ? "" : $", in {Runs} runs")
         + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "")
         + (Cause.NotAccepted.IsEmpty ? "" : $"; not accepted: {ShortText.Of(string.Join(", ", Cause.NotAccepted))}");
@@ -51,7 +58,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         from cause in outcome.Judgement!.Causes
         let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
         let race = cause.Known is null ? cause.First.Diagnosis : null
-        group (Cause: cause, Outcome: outcome) by (Identify(cause), race, cause.Known, beyond) into shown
+        let once = cause.Known is null && outcome.Judgement!.SeenOnce is not null ? outcome.Entry : null
+        group (Cause: cause, Outcome: outcome) by (Identify(cause), race, cause.Known, beyond, once) into shown
         let found = Create([.. shown], result)
         orderby found.Runs descending
         select found;

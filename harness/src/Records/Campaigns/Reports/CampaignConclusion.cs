@@ -38,7 +38,7 @@ public static class CampaignConclusion
     }
 
     /// <summary>Checks whether a line holds a command or path, which must not be wrapped.</summary>
-    private static bool MustNotWrap(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "Details:"
+    private static bool MustNotWrap(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "list:" or "Details:"
         || line.Contains("--allow-skip", StringComparison.Ordinal);
 
     private static IEnumerable<string> Advise(CampaignDocument document)
@@ -63,7 +63,8 @@ public static class CampaignConclusion
             if (index > 0 && left > 1 && lines.Count + 1 >= room)
                 return [.. lines, $"... and {left} more in the report"];
             var isDetailed = index == 0 || lines.Count + details.Count + left <= room;
-            lines.Add(item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"Unknown: {item.Text}");
+            var label = item.Label == CampaignProblems.Warning ? "Warning" : "Unknown";
+            lines.Add(item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{label}: {item.Text}");
             lines.AddRange(isDetailed ? details : []);
         }
 

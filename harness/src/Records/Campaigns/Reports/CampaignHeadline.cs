@@ -14,6 +14,7 @@ internal static class CampaignHeadline
         var open = gaps.Where(gap => result.Campaign.IsComplete && !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
         var unmet = PromiseRow.ListUnmet(result).ToLookup(row => row.IsBroken, row => row.Promise.Id);
         var ofCauses = result.Final.Any(run => run.Verdict == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
+        var warnings = CampaignCause.Of(result).Count(cause => cause.IsWarning);
         var ofRuns = result.Undecided.Any() || result.LacksRuns ? Verdict.Unknown : Verdict.Valid;
         var stages = result.StageReports
             .ToLookup(one => one.Verdict != Verdict.Valid, one => (one.Verdict, one.Clause));
@@ -21,6 +22,7 @@ internal static class CampaignHeadline
         [
             .. stages[true],
             (ofCauses, Causes(result)),
+            (Verdict.Valid, warnings == 0 ? null : $"{Plural(warnings, "warning")} ({SeenOnce.Label})"),
             (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
             (Verdict.Unknown, result.Incomplete.Length > 1
                 ? $"{result.Incomplete.Length} shards are missing or unfinished"
@@ -54,9 +56,10 @@ internal static class CampaignHeadline
             return "worse than the base build";
         if (causes.Any(cause => cause.Compared is not null) && result.Verdict != Verdict.Invalid)
             return result.Verdict == Verdict.Valid ? "no worse than the base build" : null;
-        if (causes.Count(cause => cause is { IsKnown: false, Cause.Unfixed.IsEmpty: true }) is > 0 and var count)
+        if (causes.Count(cause => cause is { IsKnown: false, IsWarning: false, Cause.Unfixed.IsEmpty: true })
+            is > 0 and var count)
             return result.Verdict == Verdict.Invalid ? Plural(count, "new cause") : null;
-        if (causes.IsEmpty || outcomes.Contains(OutcomeReason.NewCause)
+        if (causes.IsEmpty || causes.Any(cause => cause.IsWarning) || outcomes.Contains(OutcomeReason.NewCause)
             || result.StageReports.Exists(stage => stage.Verdict == Verdict.Invalid))
             return null;
         return outcomes.Contains(OutcomeReason.KnownNotAccepted)

@@ -17,7 +17,7 @@ public static class CampaignSummary
         foreach (var item in result.StageReports.SelectMany(stage => stage.Problems))
             lines.AddRange(["", $"{item.Label}: {item.Text}", .. item.ListDetails()]);
         var causes = CampaignCause.Of(result).Index()
-            .ToLookup(one => CampaignProblems.Counts(one.Item, result.Campaign));
+            .ToLookup(one => one.Item.IsWarning || CampaignProblems.Counts(one.Item, result.Campaign));
         lines.AddRange(causes[true].SelectMany(Format));
         if (hasBuild)
             lines.AddRange(Format(document.Tested));

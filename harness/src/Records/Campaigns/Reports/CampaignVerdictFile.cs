@@ -46,6 +46,7 @@ public static class CampaignVerdictFile
                 found.Cause.Known,
                 found.Cause.NotAccepted,
                 found.Runs,
+                found.SeenOnce,
                 Replay = found.Quickest.Run.Command,
                 found.Quickest.Entry.Folder,
                 found.Record.Signatures,

@@ -59,9 +59,10 @@ internal sealed class CampaignDocument(CampaignResult result)
         from problem in Problems.Index()
         let item = problem.Item
         let command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory)
-        group item with { Id = $"problem-{problem.Index + 1}", Command = command } by item.Tone into same
-        select same.Key == Tone.Bad
-            ? new ReportSection("failed", "What failed", [.. same])
+        group item with { Id = $"problem-{problem.Index + 1}", Command = command }
+            by (item.Tone, IsWarning: item.Label == CampaignProblems.Warning) into same
+        select same.Key.Tone == Tone.Bad ? new ReportSection("failed", "What failed", [.. same])
+            : same.Key.IsWarning ? new ReportSection("warnings", "New, but accepted as rare", [.. same])
             : new ReportSection("undecided", "What has no result", [.. same]);
 
     /// <summary>

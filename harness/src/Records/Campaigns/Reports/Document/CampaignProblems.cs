@@ -1,12 +1,15 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>Lists the problems that block a campaign: failures first, then inconclusive results.</summary>
+/// <summary>Lists a campaign's problems: failures first, then warnings and inconclusive results.</summary>
 internal static class CampaignProblems
 {
+    public const string Warning = "warning";
+
     public static List<ReportItem> List(CampaignResult result)
     {
         var causes = CampaignCause.Of(result).Where(cause => Counts(cause, result.Campaign)).ToList();
@@ -22,6 +25,8 @@ internal static class CampaignProblems
         [
             .. result.StageReports.SelectMany(stage => stage.Problems),
             .. causes.Select(Describe),
+            .. CampaignCause.Of(result).Where(cause => cause.IsWarning)
+                .Select(cause => Describe(cause) with { Label = Warning, Tone = Tone.Warning }),
             .. counts,
             .. promises,
             .. result.Undecided.Select(Describe),
@@ -31,17 +36,20 @@ internal static class CampaignProblems
     }
 
     /// <summary>
-    /// Checks whether a failure cause counts against the build: it is neither an accepted known issue nor shared with
-    /// the base build.
+    /// Checks whether a failure cause counts against the build: it is not an accepted known issue, a warning, or
+    /// shared with the base build.
     /// </summary>
     public static bool Counts(CampaignCause cause, Campaign campaign) =>
-        cause.Compared is { } compared ? compared.Verdict != Verdict.Valid : !(cause.IsKnown && campaign.AcceptsKnown);
+        cause.Compared is { } compared ? compared.Verdict != Verdict.Valid
+        : !cause.IsWarning && !(cause.IsKnown && campaign.AcceptsKnown);
 
     public static ReportItem Describe(CampaignCause cause) =>
         ReportItem.Problem(cause.Compared?.Verdict ?? cause.Quickest.Verdict, cause.Title) with
         {
             Meaning = $"Run {OutcomeText.FormatLocation(cause.Quickest)}.",
-            Notes = [cause.Evidence],
+            Notes = cause.SeenOnce is { } seen
+                ? [cause.Evidence, .. RareViolation.Advise(seen, cause.Quickest.Entry.Folder!)]
+                : [cause.Evidence],
             Command = cause.Quickest.Run.Command,
         };
 

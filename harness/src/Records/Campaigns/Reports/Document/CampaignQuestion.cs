@@ -38,6 +38,8 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
                 + "No new bug was proven so far.";
         if (verdict == Verdict.Unknown)
             return new(IfUnknown, stopped ?? "Some tests are missing or came to no result.", Tone.Warning);
+        if (problems.Find(item => item.Label == CampaignProblems.Warning) is { } warning)
+            return new("Passed with a warning", $"New: {ShortText.Of(warning.Text)}.", Tone.Warning);
         if (this != Release)
             return new(IfValid, stopped ?? "", Tone.Good);
         if (campaign is not { Name: "gate", IsComplete: true })
