@@ -12,4 +12,16 @@ public sealed record RunSnapshot(TimeSpan Elapsed, RunStage Stage, string Phase,
 {
     /// <summary>What the run is waiting for, as phrases that follow "waiting for".</summary>
     public ImmutableArray<string> Awaiting { get; init; } = [];
+
+    /// <summary>The most specific phrase for what the run is waiting for.</summary>
+    internal string Awaited => Stage switch
+    {
+        _ when !Awaiting.IsEmpty => string.Join(" and ", Awaiting),
+        RunStage.Starting => "the nodes to start",
+        RunStage.Running => Faults.IsEmpty ? "its next step" : $"the end of {string.Join(" and ", Faults)}",
+        RunStage.Healing or RunStage.Probing => "the cluster to recover",
+        RunStage.FinalReads => "the final reads",
+        RunStage.Stopping => "the capture of the disks",
+        _ => "its checks",
+    };
 }

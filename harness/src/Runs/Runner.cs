@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Runs.Execution;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
@@ -32,6 +33,9 @@ public sealed class Runner
     /// </summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(5);
+
+    /// <summary>The most time for everything around the plan: the start, healing, final reads and captures.</summary>
+    private static readonly TimeSpan MaxOverhead = TimeSpan.FromMinutes(15);
 
     private readonly RunSetup _setup;
     private readonly Timeline _timeline;
@@ -74,6 +78,12 @@ public sealed class Runner
             IsDown = node => node.State == NodeState.Stopped && !_keeper.IsAtWork(node),
         };
     }
+
+    /// <summary>
+    /// The time after which the run counts as hung. A node with slow elections may double the time of its plan.
+    /// </summary>
+    internal TimeSpan Limit => _setup.Plan.Steps.OfType<ActionStep>().Aggregate(
+        (_setup.Plan.Settings.TimeLimit * TimeLimitFactor * 2) + MaxOverhead, (sum, step) => sum + step.Limit);
 
     public RunSnapshot Snapshot() => new(_setup.Clock.Elapsed, _stage, _phases.Name, [.. _faults?.Active ?? []], _history.Counts)
     {

@@ -20,7 +20,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>The passes over the core sections in each round, each with new random values and order.</summary>
     private const int PassesPerRound = 6;
 
-    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
+
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
 
     private readonly TwinLedger _ledger = new(tables);

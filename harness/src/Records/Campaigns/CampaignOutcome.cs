@@ -63,7 +63,7 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
         {
             var lasting = NotTested.Where(item => item.Reason != UntestedReason.NotReached).Select(item => item.Name);
             var outcome = (this with { Waivers = new Waivers(Waivers.Names.Union(lasting)) }).Outcome;
-            if (outcome.LastingDoubt is not null)
+            if (outcome.LastingDoubt is not null || Entry.GivenUp)
                 return false;
             return outcome.IsPrevented
                 ? outcome.Reason == OutcomeReason.PreventedByKnownIssue

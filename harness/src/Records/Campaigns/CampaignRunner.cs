@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -20,7 +21,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     private const int MaxFailures = 3;
 
     /// <summary>The fraction by which a late run may exceed the time budget.</summary>
-    private const double Grace = 0.1;
+    internal const double Grace = 0.1;
 
     private readonly CampaignTimes _times = new();
     private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
@@ -30,6 +31,12 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
 
     /// <summary>Whether an undecided run gets a second attempt.</summary>
     internal Func<bool> Retries { get; init; } = () => true;
+
+    /// <summary>
+    /// Whether the caller shares one budget among several calls. It then passes only the time that is left, and gives
+    /// each run a deadline.
+    /// </summary>
+    internal bool SharesBudget { get; init; }
 
     /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
     internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
@@ -42,9 +49,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         var began = time.GetTimestamp();
         var isLimited = budget != Timeout.InfiniteTimeSpan;
         var grace = isLimited ? budget * Grace : TimeSpan.Zero;
-        if (isLimited && campaign.FillsBudget)
+        if (isLimited && campaign.FillsBudget && !SharesBudget)
             budget = Remaining(budget, outcomes);
-        using var late = new CancellationTokenSource(budget + grace, time);
+        using var late = new CancellationTokenSource(SharesBudget ? Timeout.InfiniteTimeSpan : budget + grace, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
         var running = new Dictionary<Task<CampaignOutcome?>, CampaignRun>();
         try
@@ -173,6 +180,11 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                 DiskRemoval.Remove(judged.Folder);
             return new CampaignOutcome(run, new CampaignEntry(run.Id, took.TotalSeconds, judged.Folder.Root, Error: null), judged.Verdict);
         }
+        catch (DeadlineException late)
+        {
+            var entry = new CampaignEntry(run.Id, time.GetElapsedTime(began).TotalSeconds, late.Folder, late.Message);
+            return new CampaignOutcome(run, entry with { GivenUp = true }, Judgement: null);
+        }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
             return null;
@@ -189,7 +201,13 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         var outcomes = new List<CampaignOutcome>();
         foreach (var entry in journal.All)
         {
-            if (campaign.Runs.FirstOrDefault(run => run.Id == entry.Id) is { } run && entry.Folder is { } folder && File.Exists(new RunFolder(folder).Verdict))
+            if (campaign.Runs.FirstOrDefault(run => run.Id == entry.Id) is not { } run)
+                continue;
+
+            // Only a resumed campaign tries again. A later round of this one must keep the run in its result.
+            if (entry.GivenUp && !journal.Entries.Contains(entry))
+                outcomes.Add(ApplyCampaignPolicy(campaign, new CampaignOutcome(run, entry, Judgement: null)));
+            else if (entry.Folder is { } folder && File.Exists(new RunFolder(folder).Verdict))
                 outcomes.Add(ApplyCampaignPolicy(campaign, new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict))));
         }
 

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Judging;
@@ -45,6 +46,25 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
             Assert.That(result.Outcomes[0].Entry.Error, Does.Contain("no room"));
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
         });
+    }
+
+    [Test]
+    public async Task A_run_that_is_given_up_stays_in_later_rounds_and_is_run_again_only_on_resume()
+    {
+        Answer("a", () => throw new DeadlineException("given up while waiting for the step bootstrap"));
+        var night = new Campaign("nightly", IsComplete: false, [CampaignSample.Run("a", 30), CampaignSample.Run("b")]);
+        using (var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl")))
+        {
+            var runner = new CampaignRunner(CarryOutAsync, journal, this, _time);
+            await runner.RunAsync(night, Timeout.InfiniteTimeSpan, CancellationToken.None);
+            var result = await runner.RunAsync(night, Timeout.InfiniteTimeSpan, CancellationToken.None);
+
+            Assert.That((string.Join(' ', _begun), result.Verdict), Is.EqualTo(("a b", Verdict.Unknown)));
+            Assert.That(CampaignConclusion.Of(result, "."), Does.Contain("while waiting for the step bootstrap"));
+        }
+
+        Assert.That(JournalFile.Read<CampaignEntry>(_folder.At("runs.jsonl"))[0].GivenUp, Is.True);
+        Assert.That((await RunAsync([.. night.Runs])).Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [Test]

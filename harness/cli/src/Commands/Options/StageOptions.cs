@@ -24,7 +24,7 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
             FixedBugsStage.Plan(order),
             ReadLives(parsed, order),
             ReadAnswers(parsed, order),
-            order.RunShard is null ? null : new RunsStage(faults),
+            order.RunShard is null ? null : new RunsStage(order, faults),
             order is { RunShard: not null, Against: { } against } ? new BaseStage(order, against, faults) : null,
             CostStage.Plan(order, _duration.Read(parsed), defaults => _budgets.Read(parsed, defaults)),
         ];

@@ -21,7 +21,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 
     public string Name => request.IsLivesOnly ? LivesResult.Name : "answers";
 
-    public TimeSpan Duration => request.LivesDuration + (request.IsLivesOnly ? TimeSpan.Zero : request.Duration);
+    public TimeSpan Duration => request.ExpectedDuration;
 
     /// <summary>
     /// Returns the settings with which the campaign compares two clusters' responses, whichever shard runs the
@@ -70,14 +70,21 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             var stored = request.Base is not null && order.Against is { } against
                 ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, end.Token))
                 : null;
-            var asked = request with { BaseFolder = stored, Proven = Record };
+            var asked = request with
+            {
+                BaseFolder = stored,
+                Proven = Record,
+                Warnings = context.Output,
+                Progress = line => context.Activity = line,
+            };
             var report = await TwinSession.RunAsync(asked, folder, context.Details, end.Token);
             if (order.Kind.IsAboutChange)
                 PrintFailures(report, context.Output);
             return report;
         }
         catch (Exception failure) when (failure
-            is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException)
+            is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException
+            or DeadlineException)
         {
             if (!end.IsCancellationRequested)
                 unfinished = unfinished with { Doubts = [ErrorLine.Of(failure.Message)] };

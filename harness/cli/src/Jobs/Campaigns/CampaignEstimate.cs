@@ -15,7 +15,24 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
     /// <summary>The weight of the initial estimate, in seconds of finished runs.</summary>
     private const double PriorSeconds = 150;
 
+    /// <summary>The seconds of runs that a crash sweep needs for each disk call.</summary>
+    private const double SecondsPerDiskCall = 60;
+
+    /// <summary>About as many disk calls as elastickv has, for a build that was not probed.</summary>
+    private const int UsualDiskCalls = 130;
+
     private static readonly TimeSpan SlowElectionTime = TimeSpan.FromSeconds(2.5);
+
+    /// <summary>Estimates the time of all runs that are left, which the budget limits.</summary>
+    public static TimeSpan EstimateRuns(CampaignOrder order, IEnumerable<CampaignEntry> finished)
+    {
+        var left = new RunBudget(order, finished, TimeProvider.System).FindLeft();
+        var calls = order.Points?.DiskCalls.Length ?? (UsualDiskCalls / order.Shard.Count);
+        var needed = order.Kind.SweepsAllPoints ? TimeSpan.FromSeconds(calls * SecondsPerDiskCall / order.Jobs)
+            : order.AddsRuns ? left
+            : TimeSpan.FromMinutes(Create(order, Environment.ProcessorCount).MinutesLeft(finished));
+        return left == Timeout.InfiniteTimeSpan || needed < left ? needed : left;
+    }
 
     public static CampaignEstimate Create(CampaignOrder order, int cores)
     {

@@ -13,20 +13,25 @@ internal static class CampaignPreview
     public static string Summarize(
         CampaignOrder order, List<ICampaignStage> stages, IEnumerable<CampaignEntry> finished)
     {
-        var minutes = CampaignEstimate.Create(order, Environment.ProcessorCount).MinutesLeft(finished)
-            + (int)Math.Round(stages.Sum(stage => stage.Duration.TotalMinutes));
+        var times = stages.ConvertAll(stage =>
+            (stage.Name, Time: stage is RunsStage ? CampaignEstimate.EstimateRuns(order, finished) : stage.Duration));
+        var minutes = (long)Math.Ceiling(times.Sum(stage => stage.Time.TotalMinutes));
+        var parts = times.Select(stage => stage.Time == TimeSpan.Zero
+            ? $"{stage.Name} only if needed"
+            : string.Create(CultureInfo.InvariantCulture, $"{stage.Name} {stage.Time.TotalMinutes:0.#} min"));
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan
             ? ""
-            : string.Create(CultureInfo.InvariantCulture, $"; the budget is {order.Budget.TotalMinutes:0.#} min");
+            : string.Create(CultureInfo.InvariantCulture, $"; the budget for runs is {order.Budget.TotalMinutes:0.#} min");
         var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
             : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"
-            : $"{TextLayout.Count(order.Campaign.Runs.Length, "run")}{jobs}, about {minutes} min";
+            : $"{TextLayout.Count(order.Campaign.Runs.Length, "run")}{jobs}";
         List<string> lines =
         [
             CampaignQuestion.Of(order.Campaign).Text,
-            $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}{budget}",
+            $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}, about {minutes} min in all{budget}",
             $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}",
+            $"time: {string.Join(", ", parts)}",
             .. order.Subjects.Select(subject => $"{subject.Driver}"),
         ];
         if (!order.Added.IsEmpty)

@@ -81,7 +81,8 @@ internal static class CampaignSession
         };
 
         // The folder stays open for resuming after an interruption or while required runs remain.
-        if (!signals.Stop.IsCancellationRequested && (!result.LacksRuns || (context.HasFailed && order.FailsFast)))
+        var lacksRuns = result.LacksRuns || (campaign.NeedsEveryRun && result.Final.Any(run => run.Entry.GivenUp));
+        if (!signals.Stop.IsCancellationRequested && (!lacksRuns || (context.HasFailed && order.FailsFast)))
         {
             folder.Close();
             CompressPassedRuns(result, output, signals.Stop);

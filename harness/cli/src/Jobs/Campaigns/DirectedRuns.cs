@@ -32,15 +32,14 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
     private readonly CampaignSubject _subject = order.Subjects[0];
     private readonly Dictionary<string, ImmutableArray<RunEvent>> _timelines = new(StringComparer.Ordinal);
 
-    /// <param name="run">Executes the runs missing from the journal, within a budget.</param>
-    public async Task<CampaignResult> RunAsync(Campaign campaign, Func<Campaign, TimeSpan, Task<CampaignResult>> run)
+    /// <param name="run">Executes the runs missing from the journal, until a share of the budget is spent.</param>
+    public async Task<CampaignResult> RunAsync(Campaign campaign, Func<Campaign, double, Task<CampaignResult>> run)
     {
         if (!campaign.FillsBudget)
-            return await RunRoundsAsync(campaign, order.Budget, run);
+            return await RunRoundsAsync(campaign, round => run(round, 1));
         var first = campaign with { Runs = [.. targets.DelayedRuns.Select(CreateRun)], FillsBudget = false };
-        var done = await RunRoundsAsync(first, order.Budget * NightlyShare, run);
-        return await run(
-            campaign with { Runs = [.. done.Final.Select(one => one.Run), .. campaign.Runs] }, order.Budget);
+        var done = await RunRoundsAsync(first, round => run(round, NightlyShare));
+        return await run(campaign with { Runs = [.. done.Final.Select(one => one.Run), .. campaign.Runs] }, 1);
     }
 
     /// <summary>Writes <c>points.json</c>, and the profile for <c>go tool cover</c>.</summary>
@@ -67,12 +66,10 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
             + $"statements; in the node's checkout, go tool cover reads {ProfileName}";
     }
 
-    private async Task<CampaignResult> RunRoundsAsync(
-        Campaign campaign, TimeSpan budget, Func<Campaign, TimeSpan, Task<CampaignResult>> run)
+    private async Task<CampaignResult> RunRoundsAsync(Campaign campaign, Func<Campaign, Task<CampaignResult>> run)
     {
-        var began = TimeProvider.System.GetTimestamp();
         var own = campaign.Runs.Select(one => one.Id).ToHashSet(StringComparer.Ordinal);
-        var result = await run(campaign, budget);
+        var result = await run(campaign);
         if (!result.Left.IsEmpty && campaign.NeedsEveryRun)
             return result;
         var delayed = DelayPlans.DelayChange(ReadExecuted(result.Final), targets.Delayed).ToList();
@@ -83,9 +80,7 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
             if (next.Count == 0)
                 break;
             campaign = campaign with { Runs = campaign.Runs.AddRange(next) };
-            var spent = TimeProvider.System.GetElapsedTime(began);
-            var left = budget == Timeout.InfiniteTimeSpan ? budget : budget > spent ? budget - spent : TimeSpan.Zero;
-            result = await run(campaign, left);
+            result = await run(campaign);
         }
         while (result.Left.All(one => own.Contains(one.Id)));
 

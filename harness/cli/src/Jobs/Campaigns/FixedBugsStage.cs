@@ -24,6 +24,8 @@ internal sealed class FixedBugsStage : ICampaignStage
     /// </summary>
     private const int Clusters = 4;
 
+    private const int SecondsPerBug = 6;
+
     private readonly Lock _reporting = new();
     private readonly CampaignSubject _subject;
     private readonly ReproFiles _files;
@@ -36,6 +38,8 @@ internal sealed class FixedBugsStage : ICampaignStage
     }
 
     public string Name => "fixed bugs";
+
+    public TimeSpan Duration => TimeSpan.FromSeconds(SecondsPerBug * Math.Ceiling(_bugs.Count / (double)Clusters));
 
     /// <summary>Creates the stage, or returns null if this shard tests no fixed bugs.</summary>
     /// <exception cref="BadInputException">A file is missing.</exception>
@@ -94,7 +98,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             return await trial.RunAsync(stop);
         }
         catch (Exception failure) when (stop.IsCancellationRequested
-            || failure is ClusterException or NodeFlagsException or PlanException or BadInputException)
+            || failure is ClusterException or NodeFlagsException or PlanException or BadInputException or DeadlineException)
         {
             return new(Verdict.Unknown, stop.IsCancellationRequested ? "it was stopped" : failure.Message);
         }

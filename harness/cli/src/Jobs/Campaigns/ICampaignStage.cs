@@ -3,10 +3,16 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>One step of a campaign. It stores its result in the campaign's folder.</summary>
 internal interface ICampaignStage
 {
+    /// <summary>More than all parts of a stage may overrun together to send their minimum on a busy machine.</summary>
+    static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(25);
+
     string Name { get; }
 
-    /// <summary>The stage's estimated duration, excluding the campaign's runs.</summary>
+    /// <summary>The stage's estimated duration; zero if it has work only after a finding.</summary>
     TimeSpan Duration => TimeSpan.Zero;
+
+    /// <summary>The time after which the stage is given up. Confirming a result may take as long as finding it.</summary>
+    TimeSpan Limit => (2 * Duration) + MaxOvertime;
 
     /// <summary>Whether a pull-request campaign skips this stage after a proven regression.</summary>
     bool IsSkippedAfterFailure => false;

@@ -9,22 +9,30 @@ using Elastickv.Jepsen.Harness.Records.Judging;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>Executes a campaign's scenarios, random plans and runs aimed at instrumentation points.</summary>
-internal sealed class RunsStage(ImmutableArray<Fault> faults) : ICampaignStage
+internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> faults) : ICampaignStage
 {
     public string Name => "runs";
 
+    public TimeSpan Duration => CampaignEstimate.EstimateRuns(order, []);
+
+    /// <summary>None without a budget. Each run has its own, and the last ones may still be checked and repeated.</summary>
+    public TimeSpan Limit =>
+        order.Budget == Timeout.InfiniteTimeSpan ? order.Budget : (2 * order.Budget) + ICampaignStage.MaxOvertime;
+
     public async Task RunAsync(StageContext context)
     {
-        var (order, folder, campaign) = (context.Order, context.Folder, context.Runs.Campaign);
+        var (folder, campaign) = (context.Folder, context.Runs.Campaign);
+        var budget = new RunBudget(order, context.Journal.Entries, TimeProvider.System);
+        var rare = new RareFindings(faults, context.Output) { Accepts = order.AcceptsRare };
         var (underWay, launcher) = (new RunUnderWay(folder), new RunLauncher(faults));
         var directed = order.Points is null ? null : new DirectedRuns(order, order.Points, folder);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
         await using var waiting = Heartbeat.Start("running", Console.Error, seconds: 60);
-        context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, order.Budget));
+        context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
         if (directed is not null)
             context.Runs = context.Runs with { CodeCoverage = [await directed.WriteReportsAsync(context.Runs)] };
 
-        Task<CampaignResult> RunAllAsync(Campaign planned, TimeSpan budget)
+        Task<CampaignResult> RunAllAsync(Campaign planned, double share)
         {
             var estimate = CampaignEstimate.Create(order with { Campaign = planned }, Environment.ProcessorCount);
             var progress = new CampaignProgress(planned, context.Journal.All, estimate, context.Output)
@@ -35,9 +43,10 @@ internal sealed class RunsStage(ImmutableArray<Fault> faults) : ICampaignStage
             return new CampaignRunner(CarryOutAsync, context.Journal, progress, TimeProvider.System)
             {
                 Jobs = order.Jobs,
+                SharesBudget = true,
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
-            }.RunAsync(planned, budget, end.Token);
+            }.RunAsync(planned, budget.FindLeft(share), end.Token);
         }
 
         // A regression of a fixed bug fails even if the base shares it.
@@ -51,7 +60,12 @@ internal sealed class RunsStage(ImmutableArray<Fault> faults) : ICampaignStage
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken stop)
         {
             var request = order.CreateRequest(run) with { Elections = order.FindSubject(run).Elections };
-            var done = await launcher.RunAsync(request, RunPurpose.Campaign, stop, at => underWay.Begin(run.Id, at));
+            var timed = request with { TimeLeft = budget.FindTimeToDeadline };
+            var done = await launcher.RunAsync(timed, RunPurpose.Campaign, stop, at => underWay.Begin(run.Id, at));
+
+            // Unless the finding may pass, a comparison with the base makes the repeats, and --fail-fast wants none.
+            if (!context.SkipsRepeats && (order.AcceptsRare || order is { Against: null, FailsFast: false }))
+                done = await rare.RepeatAsync(request, done, stop);
             ShardFile.KeepVerdict(folder, done.Folder);
             return done;
         }

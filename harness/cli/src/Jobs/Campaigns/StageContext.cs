@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -17,7 +18,11 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
 
     public bool SkipsRepeats => HasFailed && Order.Kind.IsAboutChange;
 
-    public CancellationToken Stop => Signals.Stop;
+    /// <summary>Ends the current stage, after a signal or at its deadline.</summary>
+    public CancellationToken Stop { get; private set; } = Signals.Stop;
+
+    /// <summary>The current stage's last line of progress.</summary>
+    public string? Activity { get; set; }
 
     /// <summary>The writer for progress and tables, which pull-request campaigns discard.</summary>
     public TextWriter Details => Order.Kind.IsAboutChange ? TextWriter.Null : Output;
@@ -36,15 +41,39 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
     /// <summary>Runs the stages in order, recording those skipped after a failure.</summary>
     public async Task RunAsync(IEnumerable<ICampaignStage> stages)
     {
-        var skipped = new List<string>();
+        var (skipped, overdue) = (new List<string>(), new List<string>());
         foreach (var stage in stages)
         {
             if ((HasFailed && Order.FailsFast) || (SkipsRepeats && stage.IsSkippedAfterFailure))
                 skipped.Add(stage.Name);
             else
-                await stage.RunAsync(this);
+                await RunInTimeAsync(stage);
         }
 
         new SkippedStages([.. skipped]).Write(Folder.Root);
+        new OverdueStages([.. overdue]).Write(Folder.Root);
+
+        async Task RunInTimeAsync(ICampaignStage stage)
+        {
+            var deadline = new Deadline($"the stage \"{stage.Name}\"", stage.Limit)
+            {
+                FindAwaited = () => Activity is null ? null : $"the end of \"{ErrorLine.Of(Activity)}\"",
+            };
+            try
+            {
+                await deadline.RunAsync(StartAsync, Signals.Stop);
+            }
+            catch (DeadlineException late)
+            {
+                overdue.Add(late.Message);
+                await Output.WriteLineAsync(late.Message);
+            }
+
+            Task StartAsync(CancellationToken stop)
+            {
+                (Stop, Activity) = (stop, null);
+                return stage.RunAsync(this);
+            }
+        }
     }
 }

@@ -77,6 +77,17 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
         : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
         : TimeSpan.Zero;
 
+    /// <summary>The time of lives and requests together. Sending all requests takes their overtime too.</summary>
+    public TimeSpan ExpectedDuration => IsLivesOnly
+        ? Duration
+        : LivesDuration + Duration + (SendsAll ? TwinComparison.MaxOvertime : TimeSpan.Zero);
+
+    /// <summary>The writer for warnings, which are shown even if progress is not; null for that of progress.</summary>
+    public TextWriter? Warnings { get; init; }
+
+    /// <summary>Receives each line of progress.</summary>
+    public Action<string>? Progress { get; init; }
+
     public bool AllowsSharedExits { get; init; }
 
     public ApprovedChanges? Approved { get; init; }

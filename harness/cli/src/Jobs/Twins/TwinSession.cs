@@ -26,7 +26,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             ? "Running the lives of an encrypted node"
             : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
         await output.WriteLineAsync($"{subject} for about "
-            + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
+            + $"{(int)request.ExpectedDuration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
         TableReader.AddExtendedSections(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
@@ -38,6 +38,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
             Writer = new ReproductionWriter(request.Settings),
             Proven = request.Proven,
+            Warn = line => (request.Warnings ?? output).WriteLine(ErrorLine.Of($"Warning: {line}")),
             AskRedis = redis.SendAsync,
         };
         report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
@@ -179,6 +180,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
 
     private void Print(string line)
     {
+        request.Progress?.Invoke(line);
         lock (_printing)
             output.WriteLine($"  {ErrorLine.Of(line)}");
     }

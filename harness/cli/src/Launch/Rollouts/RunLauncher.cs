@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -32,6 +33,11 @@ internal sealed class RunLauncher(ImmutableArray<Fault> faults)
         catch (Exception) when (!purpose.IsKept && folder is not null && Directory.Exists(folder.Root))
         {
             RunStore.Discard(folder);
+            throw;
+        }
+        catch (DeadlineException late)
+        {
+            late.Folder = folder?.Root;
             throw;
         }
 

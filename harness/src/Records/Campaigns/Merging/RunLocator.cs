@@ -23,6 +23,8 @@ internal static class RunLocator
         if (entry.Folder is not { } recorded)
             return new CampaignOutcome(run, entry, Judgement: null);
         entry = entry with { Folder = Locate(folder, recorded) };
+        if (entry.GivenUp)
+            return new CampaignOutcome(run, entry, Judgement: null);
         if (FindVerdict(folder, recorded) is not { } path)
             return new CampaignOutcome(run, entry with { Error = $"its verdict is missing from {folder.Root}" }, Judgement: null);
         using var stream = File.OpenRead(path);

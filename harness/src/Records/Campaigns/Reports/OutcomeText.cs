@@ -24,6 +24,7 @@ public static class OutcomeText
         return decided.Reason switch
         {
             OutcomeReason.NoViolation => "",
+            OutcomeReason.NotCarriedOut when outcome.Entry.GivenUp => ShortText.Of(outcome.Entry.Error ?? ""),
             OutcomeReason.NotCarriedOut => $"the suite failed: {ShortText.Of(outcome.Entry.Error ?? "")}",
             OutcomeReason.NotTested when decided.IsCutShort => $"{causes}; not tested because of that: {open}",
             OutcomeReason.NotTested => Join(["known issues removed faults of this scenario", causes]),

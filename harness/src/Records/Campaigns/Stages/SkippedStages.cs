@@ -8,15 +8,9 @@ internal sealed record SkippedStages(ImmutableArray<string> Names) : IStageResul
     private const string FileName = "skipped.txt";
 
     public static SkippedStages? Read(string folder) =>
-        Path.Combine(folder, FileName) is var path && File.Exists(path) ? new([.. File.ReadLines(path)]) : null;
+        LineFile.Read(folder, FileName) is [_, ..] names ? new(names) : null;
 
-    public void Write(string folder)
-    {
-        if (Names.IsEmpty)
-            File.Delete(Path.Combine(folder, FileName));
-        else
-            File.WriteAllLines(Path.Combine(folder, FileName), Names);
-    }
+    public void Write(string folder) => LineFile.Write(folder, FileName, Names);
 
     public StageReport Describe(CampaignResult result) =>
         new("skipped stages", [.. Names.Select(name => new StageCheck(name, null, "the campaign had already failed"))])

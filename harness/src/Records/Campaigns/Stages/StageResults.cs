@@ -15,6 +15,7 @@ internal static class StageResults
         folder => PointReport.Read(folder) is { } points ? new PointsResult(points) : null,
         folder => CostReport.Read(folder) is { } cost ? new CostResult(cost) : null,
         SkippedStages.Read,
+        OverdueStages.Read,
     ];
 
     public static ImmutableArray<IStageResult> Read(string folder) =>
