@@ -157,6 +157,10 @@ soak: build ## Run rollouts without a defect over SEEDS; every one must be valid
 test: ## Run the quick tests; TIER=recorded, slow or all runs others. The last line is N passed, N failed, N skipped
 	@CONFIGURATION=$(CONFIGURATION) TIER=$(call text,TIER) .ci/test
 
+.PHONY: flaky
+flaky: ## Repeat the quick tests under load, and list those that failed; ROUNDS=10, LOOPS=2 busy loops, CORES=1
+	@CONFIGURATION=$(CONFIGURATION) ROUNDS=$(call text,ROUNDS) LOOPS=$(call text,LOOPS) CORES=$(call text,CORES) .ci/flaky
+
 .PHONY: snapshots
 snapshots: ## Write every test snapshot again, for review with git diff
 	@ELASTICKV_JEPSEN_SNAPSHOTS=write dotnet test checker/tests -c $(CONFIGURATION) -p:RunAnalyzers=false --filter 'TestCategory!=Measurement'

@@ -43,6 +43,27 @@ jobs:
           path: |
             store/**/plan.json
             store/**/summary.txt
+  # As an ordinary user, like the first make test on a fresh clone.
+  flaky:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        cores: [1, 2]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: make flaky ROUNDS=10 LOOPS="$CORES"
+        env:
+          CORES: ${{ matrix.cores }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: flaky-${{ matrix.cores }}
+          path: artifacts/flaky
   advisories:
     runs-on: ubuntu-latest
     timeout-minutes: 15
