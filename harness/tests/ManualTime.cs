@@ -12,8 +12,10 @@ internal sealed class ManualTime : FakeTimeProvider
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
+        // A timer counts only once it is set, or a test could advance the clock too early.
+        var timer = base.CreateTimer(callback, state, dueTime, period);
         Interlocked.Increment(ref _waiting);
-        return new Counted(base.CreateTimer(callback, state, dueTime, period), () => Interlocked.Decrement(ref _waiting));
+        return new Counted(timer, () => Interlocked.Decrement(ref _waiting));
     }
 
     private sealed class Counted(ITimer timer, Action disposed) : ITimer

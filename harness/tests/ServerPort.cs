@@ -5,7 +5,8 @@ namespace Elastickv.Jepsen.Harness.Tests;
 
 /// <summary>
 /// A loopback port for a server that a test starts. It stays bound, so that the system gives it to no other test while
-/// the server starts. The server can listen on it because both set SO_REUSEADDR.
+/// the server starts. The server can listen on it because both set SO_REUSEADDR. Without a server, it refuses
+/// connections.
 /// </summary>
 internal sealed class ServerPort : IDisposable
 {

@@ -10,6 +10,9 @@ internal sealed class FastTime : TimeProvider
     /// <summary>The real time between two steps, and the most that one step counts.</summary>
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(4);
 
+    /// <summary>What a step counts while the test computes, which takes a busy machine many times longer.</summary>
+    private static readonly TimeSpan BusyStep = Step / 20;
+
     private static readonly AsyncLocal<FastTime?> Current = new(change =>
     {
         // The test runner's own threads keep the context while they wait, so their state has to be asked.
@@ -75,7 +78,7 @@ internal sealed class FastTime : TimeProvider
             _nextStep = System.CreateTimer(_ => TakeStep(), null, Step, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>A task that runs may be blocked on a timer, so the clock then goes on at normal speed.</summary>
+    /// <summary>A task that runs may be blocked on a timer, so the clock then creeps on.</summary>
     private void TakeStep()
     {
         TimeSpan end;
@@ -85,7 +88,7 @@ internal sealed class FastTime : TimeProvider
             _nextStep?.Dispose();
             _nextStep = null;
             ScheduleStep();
-            (end, step) = (_now + (Step * (IsBusy ? 1 : _factor)), ++_steps);
+            (end, step) = (_now + (IsBusy ? BusyStep : Step * _factor), ++_steps);
         }
 
         FireNext(end, step);
@@ -98,8 +101,8 @@ internal sealed class FastTime : TimeProvider
         {
             if (step != _steps || (next = _timers.MinBy(timer => timer.Due)) is null)
                 return;
-            if (IsBusy && end > _now + Step)
-                end = _now + Step;
+            if (IsBusy && end > _now + BusyStep)
+                end = _now + BusyStep;
             _now = TimeSpan.FromTicks(Math.Max(_now.Ticks, Math.Min(next.Due.Ticks, end.Ticks)));
             if (next.Due > _now)
                 return;

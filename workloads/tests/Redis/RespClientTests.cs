@@ -79,7 +79,7 @@ public sealed class RespClientTests
     public async Task A_refused_connection_means_nothing_was_sent_and_may_be_tried_again_by_the_next_operation()
     {
         var address = _server.Address;
-        _server.Dispose();
+        _server.StopListening();
         Assert.That(await _client.ExchangeAsync(Ping, Long, default), Is.EqualTo(new RespExchange.NotSent("connect: ConnectionRefused")));
         Assert.That(_client.IsLost, Is.False);
         Assert.That(_client.Server, Is.EqualTo(address));

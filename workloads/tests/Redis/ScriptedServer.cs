@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
@@ -9,9 +10,14 @@ internal sealed class ScriptedServer : IDisposable
 {
     public const string Ping = "*1\r\n$4\r\nPING\r\n";
 
-    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly ServerPort _port = new();
+    private readonly TcpListener _listener;
 
-    public ScriptedServer() => _listener.Start();
+    public ScriptedServer()
+    {
+        _listener = new TcpListener(_port.Address);
+        _listener.Start();
+    }
 
     public IPEndPoint Address => (IPEndPoint)_listener.LocalEndpoint;
 
@@ -48,5 +54,12 @@ internal sealed class ScriptedServer : IDisposable
 
     public static async Task SendAsync(Socket connection, string wire) => await connection.SendAsync(Encoding.Latin1.GetBytes(wire));
 
-    public void Dispose() => _listener.Dispose();
+    /// <summary>Refuses connections from now on, and keeps the port from other tests.</summary>
+    public void StopListening() => _listener.Stop();
+
+    public void Dispose()
+    {
+        _listener.Dispose();
+        _port.Dispose();
+    }
 }

@@ -73,7 +73,10 @@ public sealed class RequestShrinkerTests
             .Select(words => RedisProgram.Of(RedisHistory.Command, words[1].Split('.')[0], [words])).ToArray()));
         var shrinker = new RequestShrinker("redis", Sought, _ => Start(createNode()), TimeProvider.System);
 
-        var found = await shrinker.RunAsync(RecordedRequest.Extract(history, Sought), TimeSpan.MaxValue, default);
+
+        // One task runs at a time, so every request of a wave has read its counter before the first one writes.
+        var found = await new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler)
+            .StartNew(() => shrinker.RunAsync(RecordedRequest.Extract(history, Sought), TimeSpan.MaxValue, default)).Unwrap();
         return found is var (requests, _) ? Format("redis", RedisModelWorkload.Kind, requests) : null;
 
         static Task<Func<IClient>> Start(IClient node) => Task.FromResult<Func<IClient>>(() => node);
@@ -119,7 +122,7 @@ public sealed class RequestShrinkerTests
             var (command, key) = (invocation.Value[0][0], invocation.Value[0][1]);
             var exists = _values.TryGetValue(key.Text!, out var value);
             if (Races && command.Text == "INCR")
-                await Task.Delay(1, cancellationToken);
+                await Task.Yield();
             var reply = command.Text switch
             {
                 "INCR" => OperationValue.Of(_values[key.Text!] = value + 1),

@@ -113,10 +113,7 @@ public sealed class LinearizabilityCheckerTests
     [Test]
     public void Without_memory_a_search_gives_up_though_there_is_time()
     {
-        var queue = new HistoryBuilder();
-        for (var i = 0; i < 12; i++)
-            queue.Add("enqueue", "q", i % 3, i % 3, i, 100 + i, OperationType.Ok, null);
-        queue.Add("dequeue", "q", default, 1, 200, 201, OperationType.Ok, null).Add("dequeue", "q", default, 1, 202, 203, OperationType.Ok, null).Add("dequeue", "q", default, OperationValue.Nil, 204, 205, OperationType.Ok, null);
+        var queue = HardQueue();
         var result = new LinearizabilityChecker(LinearizableModel.Queue(), new SearchLimits(TimeSpan.FromMinutes(5), MemoryBytes: 1 << 10)).Check(queue.ToRun(), CancellationToken.None);
 
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Unknown, "gave-up")));
@@ -166,14 +163,13 @@ public sealed class LinearizabilityCheckerTests
     [Test]
     public void A_violation_on_one_key_is_reported_along_with_an_undecided_key()
     {
-        // Neither key has a quick answer; that of y takes a short search.
-        var builder = Hard().Write(1, 0, 9, key: "y").Write(2, 1, 8, key: "y").Write(2, 1, 8, key: "y");
-        builder.Read(1, 2, 3, key: "y").Read(2, 4, 5, key: "y").Read(1, 6, 7, key: "y");
-        var result = new LinearizabilityChecker(limits: new SearchLimits(TimeSpan.FromMilliseconds(300), 1 << 24)).Check(builder.ToRun(), CancellationToken.None);
+        var run = HardQueue().Add("dequeue", "y", default, 1, 0, 1, OperationType.Ok, null).ToRun();
+        var limits = new SearchLimits(TimeSpan.FromMinutes(5), MemoryBytes: 1 << 10);
+        var result = new LinearizabilityChecker(LinearizableModel.Queue(), limits).Check(run, CancellationToken.None);
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-            Assert.That(result.Findings.Select(finding => (finding.Key, finding.Kind)), Is.EqualTo(new[] { ("y", "not-linearizable"), ("x", "gave-up") }));
+            Assert.That(result.Findings.Select(finding => (finding.Key, finding.Kind)), Is.EqualTo(new[] { ("y", "not-linearizable"), ("q", "gave-up") }));
         });
     }
 
@@ -202,4 +198,15 @@ public sealed class LinearizabilityCheckerTests
     private static CheckResult Check(HistoryBuilder builder) => new LinearizabilityChecker().Check(builder.ToRun(), CancellationToken.None);
 
     private static void Expect(Verdict verdict, HistoryBuilder builder) => Assert.That(Check(builder).Verdict, Is.EqualTo(verdict));
+
+    /// <summary>A queue whose search needs more than a kilobyte.</summary>
+    private static HistoryBuilder HardQueue()
+    {
+        var queue = new HistoryBuilder();
+        for (var i = 0; i < 12; i++)
+            queue.Add("enqueue", "q", i % 3, i % 3, i, 100 + i, OperationType.Ok, null);
+        return queue.Add("dequeue", "q", default, 1, 200, 201, OperationType.Ok, null)
+            .Add("dequeue", "q", default, 1, 202, 203, OperationType.Ok, null)
+            .Add("dequeue", "q", default, OperationValue.Nil, 204, 205, OperationType.Ok, null);
+    }
 }

@@ -29,9 +29,7 @@ public sealed class HistoryJudgeTests
     [Test]
     public async Task A_model_that_ignores_the_time_limit_is_abandoned_with_an_unknown_verdict()
     {
-        using var end = new ManualResetEventSlim();
-        var judgement = await JudgeAsync(new Deciding(() => end.Wait()), new SearchLimits(TimeSpan.FromMilliseconds(500), 1 << 20));
-        end.Set();
+        var judgement = await JudgeHangingAsync(found: null);
 
         IsUnknown(judgement, "the time limit of 0.5 s while checking, after 2 events");
     }
@@ -39,10 +37,7 @@ public sealed class HistoryJudgeTests
     [Test]
     public async Task What_was_proven_before_the_time_was_up_stays_proven()
     {
-        using var end = new ManualResetEventSlim();
-        var check = new Deciding(() => end.Wait()) { Found = new CheckReport(ResultOf(Verdict.Invalid)) };
-        var judgement = await JudgeAsync(check, new SearchLimits(TimeSpan.FromMilliseconds(500), 1 << 20));
-        end.Set();
+        var judgement = await JudgeHangingAsync(new CheckReport(ResultOf(Verdict.Invalid)));
 
         Assert.That(judgement.Report.Result.Verdict, Is.EqualTo(Verdict.Invalid));
     }
@@ -132,6 +127,33 @@ public sealed class HistoryJudgeTests
     {
         using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test", HistoryFormat.JsonLines);
         return await new HistoryJudge(model, limits, TimeProvider.System).JudgeAsync(input, consistency: null, cancellationToken);
+    }
+
+    /// <summary>Judges with a model that never decides. Time passes only once the model has begun.</summary>
+    private static async Task<Judgement> JudgeHangingAsync(CheckReport? found)
+    {
+        var (clock, limits) = (new FakeTimeProvider(), new SearchLimits(TimeSpan.FromMilliseconds(500), 1 << 20));
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var end = new TaskCompletionSource();
+        using var text = new MemoryStream(Encoding.UTF8.GetBytes(History));
+        using var input = HistoryInput.Read(text, "test", HistoryFormat.JsonLines);
+        var judging = new HistoryJudge(new Deciding(Hang) { Found = found }, limits, clock)
+            .JudgeAsync(input, consistency: null, CancellationToken.None);
+        await begun.Task;
+        while (!judging.IsCompleted)
+        {
+            clock.Advance(limits.Time);
+            await Task.Yield();
+        }
+
+        end.SetResult();
+        return await judging;
+
+        void Hang()
+        {
+            begun.SetResult();
+            end.Task.Wait();
+        }
     }
 
     private static void IsUnknown(Judgement judgement, string reason) => Assert.Multiple(() =>

@@ -13,7 +13,7 @@ public sealed class ClusterTests
     [Test]
     public async Task Write_on_the_leader_reaches_every_node()
     {
-        _cluster = new TestCluster(3);
+        _cluster = new TestCluster(3) { IsStable = true };
         await _cluster.StartAllAsync();
 
         var applied = await _cluster.SetAsync("k", "v");
@@ -26,7 +26,7 @@ public sealed class ClusterTests
     [Test]
     public async Task Acknowledged_write_survives_the_death_of_the_leader()
     {
-        _cluster = new TestCluster(3);
+        _cluster = new TestCluster(3) { IsStable = true };
         await _cluster.StartAllAsync();
         var applied = await _cluster.SetAsync("k", "v");
         var old = await _cluster.LeaderAsync();
@@ -55,7 +55,7 @@ public sealed class ClusterTests
     [Test]
     public async Task Read_fence_on_a_follower_is_refused()
     {
-        _cluster = new TestCluster(3);
+        _cluster = new TestCluster(3) { IsStable = true };
         await _cluster.StartAllAsync();
         var leader = await _cluster.LeaderAsync();
 

@@ -11,7 +11,7 @@ public sealed class HandoverTests
     [SetUp]
     public async Task Start()
     {
-        _cluster = new TestCluster(3);
+        _cluster = new TestCluster(3) { IsStable = true };
         await _cluster.StartAllAsync();
     }
 

@@ -17,7 +17,7 @@ public sealed class KeyLifecycleTests
     [SetUp]
     public async Task Start()
     {
-        _cluster = new TestCluster(3) { IsCapable = true, Adjust = FewEntries };
+        _cluster = new TestCluster(3) { IsStable = true, IsCapable = true, Adjust = FewEntries };
         await _cluster.StartAllAsync();
         _rollout = new RolloutClient(_cluster);
     }

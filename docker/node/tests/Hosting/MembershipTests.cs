@@ -18,7 +18,7 @@ public sealed class MembershipTests
     [SetUp]
     public async Task Start()
     {
-        _cluster = new TestCluster(3, joiners: 1) { IsCapable = true, Adjust = FewEntries };
+        _cluster = new TestCluster(3, joiners: 1) { IsStable = true, IsCapable = true, Adjust = FewEntries };
         await _cluster.StartAllAsync();
         _members = new MembershipClient(_cluster);
         _rollout = new RolloutClient(_cluster);
@@ -83,7 +83,7 @@ public sealed class MembershipTests
         await _cluster.AppliedEverywhereAsync(await WriteAsync("late", 5));
 
         Assert.That(_cluster.Log.ToString(), Does.Contain("installed snapshot"), "control: the log had been compacted");
-        await TestCluster.UntilAsync(() => _cluster.Log.ToString().Contains("registered as writer", StringComparison.Ordinal), "registrations");
+        await TestCluster.UntilAsync(() => !_cluster[Joiner].Cipher!.MissingRegistrations().Any(), "registrations");
         foreach (var i in _cluster.Running.ToList())
             await _cluster.StopAsync(i);
         Assert.That(_cluster.Values(Joiner), Is.EqualTo(_cluster.Values(0)));

@@ -14,7 +14,7 @@ public sealed class RolloutTests
     [SetUp]
     public async Task Start()
     {
-        _cluster = new TestCluster(3) { IsCapable = true };
+        _cluster = new TestCluster(3) { IsStable = true, IsCapable = true };
         await _cluster.StartAllAsync();
         _rollout = new RolloutClient(_cluster);
     }

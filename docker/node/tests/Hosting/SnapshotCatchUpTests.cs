@@ -18,7 +18,12 @@ public sealed class SnapshotCatchUpTests
     [SetUp]
     public async Task Start()
     {
-        _cluster = new TestCluster(3) { IsCapable = true, Adjust = options => options with { Tuning = FewEntries } };
+        _cluster = new TestCluster(3)
+        {
+            IsStable = true,
+            IsCapable = true,
+            Adjust = options => options with { Tuning = FewEntries },
+        };
         await _cluster.StartAllAsync();
         _rollout = new RolloutClient(_cluster);
         await _rollout.BootstrapAsync(1, 2);

@@ -30,7 +30,7 @@ public sealed class NodeMetricsTests
         Assert.That(changes, Is.GreaterThan(0));
 
         await _cluster.StopAsync(old);
-        await _cluster.SetAsync("k", "x");
+        await _cluster.AppliedEverywhereAsync((await _cluster.SetAsync("k", "x")).Index);
 
         Assert.That(await ReadAsync(witness, "elastickv_raft_leader_changes_seen_total"), Is.GreaterThan(changes));
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(60));
@@ -92,6 +92,7 @@ public sealed class NodeMetricsTests
 
     private static TestCluster Cluster(int nodes) => new(nodes)
     {
+        IsStable = true,
         Adjust = options => options with { MetricsAddress = "127.0.0.1:0", Tuning = new Tuning { HeartbeatMs = 20, ElectionMs = 200, SnapshotCount = 20, CatchUpEntries = 1 } },
     };
 

@@ -25,7 +25,7 @@ public sealed class ShardedClusterTests
     public void Create()
     {
         _rpc = new RpcClient();
-        _cluster = new TestCluster(3) { IsCapable = true };
+        _cluster = new TestCluster(3) { IsStable = true, IsCapable = true };
         var ports = FreePorts.Take(6);
         _cluster.Adjust = options => options with
         {

@@ -19,7 +19,7 @@ internal sealed class UpstreamCluster : IAsyncDisposable
 
     private UpstreamCluster(bool hasHttpMaps, ImmutableArray<string> defects)
     {
-        _cluster = new TestCluster(Nodes) { Seams = DefectCatalogue.Plant(defects) };
+        _cluster = new TestCluster(Nodes) { IsStable = true, Seams = DefectCatalogue.Plant(defects) };
         _cluster.Adjust = options =>
         {
             int node = _cluster.FounderIds.ToList().IndexOf(options.RaftId);

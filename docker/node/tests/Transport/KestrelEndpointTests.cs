@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net.Sockets;
 using System.Text;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Transport;
 using Elastickv.Node.Transport.Rpc;
@@ -77,10 +78,12 @@ public sealed class KestrelEndpointTests
     [Test]
     public async Task Server_that_is_not_there_is_unavailable()
     {
-        await _endpoint.StartAsync(CancellationToken.None);
-        await _endpoint.DisposeAsync();
+        using var closed = new ServerPort();
+        var admin = new EncryptionAdminClient(_client, $"{closed.Address}", Long);
 
-        Assert.That((await Assert.ThrowsAsync<RpcException>(() => CallAsync(1))).Code, Is.EqualTo(RpcCode.Unavailable));
+        var error = await Assert.ThrowsAsync<RpcException>(() => admin.ResyncSidecarAsync(1, CancellationToken.None));
+
+        Assert.That(error.Code, Is.EqualTo(RpcCode.Unavailable));
     }
 
     [Test]

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Proto;
 using Google.Protobuf;
@@ -79,10 +77,8 @@ public sealed class GrpcClientTests
     [Test]
     public async Task A_refused_connection_is_unavailable()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        var address = (IPEndPoint)listener.LocalEndpoint;
-        listener.Stop();
+        using var closed = new ServerPort();
+        var address = closed.Address;
         var e = await Assert.ThrowsAsync<GrpcException>(
             () => new GrpcClient(address).CallAsync("/RaftAdmin/Status", new Empty(), RaftAdminStatusResponse.Parser, Long, default));
         Assert.That(e.Status, Is.EqualTo(GrpcStatus.Unavailable));

@@ -9,11 +9,13 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Links;
 /// <summary>Two nodes, a and b: b listens, a knows it by a link.</summary>
 internal sealed class LinkedPair : IAsyncDisposable
 {
-    private readonly TcpListener _b = new(IPAddress.Loopback, 0);
+    private readonly ServerPort _port = new();
+    private readonly TcpListener _b;
     private readonly List<Socket> _sockets = [];
 
     public LinkedPair(TimeProvider? time = null)
     {
+        _b = new TcpListener(_port.Address);
         _b.Start();
         Network = new LinkNetwork(["a", "b"], time ?? TimeProvider.System);
         Link = Network.Open("a", "b", (IPEndPoint)_b.LocalEndpoint);
@@ -67,6 +69,7 @@ internal sealed class LinkedPair : IAsyncDisposable
         await Network.DisposeAsync();
         _sockets.ForEach(socket => socket.Dispose());
         _b.Dispose();
+        _port.Dispose();
     }
 
     private Socket Track(Socket socket)

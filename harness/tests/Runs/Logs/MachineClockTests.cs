@@ -1,14 +1,13 @@
+using System.Threading.Channels;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Logs;
 
 public sealed class MachineClockTests
 {
-    private const int PatienceMs = 10_000;
-    private const int PollMs = 10;
-
     [Test]
     public async Task Only_wall_clock_changes_are_recorded_with_their_size()
     {
@@ -16,13 +15,14 @@ public sealed class MachineClockTests
         var events = new EventList(time);
         using var watching = new CancellationTokenSource();
         var watch = new MachineClock(events.Timeline, time).WatchAsync(watching.Token);
-        await Task.Delay(TimeSpan.FromSeconds(0.3));
-        Assert.That(events.All, Is.Empty);
+        foreach (var seconds in (int[])[0, 7, 7, -2])
+        {
+            await time.TimersSet.Reader.ReadAsync();
+            time.Ahead = TimeSpan.FromSeconds(seconds);
+            time.Monotonic.Advance(TimeSpan.FromSeconds(1));
+        }
 
-        time.Ahead = TimeSpan.FromSeconds(7);
-        Assert.That(() => events.All.Count, Is.EqualTo(1).After(PatienceMs, PollMs));
-        time.Ahead = TimeSpan.FromSeconds(-2);
-        Assert.That(() => events.All.Count, Is.EqualTo(2).After(PatienceMs, PollMs));
+        await time.TimersSet.Reader.ReadAsync();
         await watching.CancelAsync();
         await watch;
 
@@ -30,11 +30,26 @@ public sealed class MachineClockTests
         Assert.That(events.Details(RunEventKind.Note), Is.EqualTo(new[] { "by +7.0 s", "by -9.0 s" }));
     }
 
-    /// <summary>The system's time, for somebody to set.</summary>
+    /// <summary>A fake clock whose wall time can be set apart from its monotonic time.</summary>
     private sealed class WallClock : TimeProvider
     {
         public TimeSpan Ahead { get; set; }
 
-        public override DateTimeOffset GetUtcNow() => System.GetUtcNow() + Ahead;
+        public FakeTimeProvider Monotonic { get; } = new();
+
+        public Channel<ITimer> TimersSet { get; } = Channel.CreateUnbounded<ITimer>();
+
+        public override long TimestampFrequency => Monotonic.TimestampFrequency;
+
+        public override long GetTimestamp() => Monotonic.GetTimestamp();
+
+        public override DateTimeOffset GetUtcNow() => Monotonic.GetUtcNow() + Ahead;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = Monotonic.CreateTimer(callback, state, dueTime, period);
+            TimersSet.Writer.TryWrite(timer);
+            return timer;
+        }
     }
 }

@@ -27,7 +27,9 @@ public class HaltWatchTests
         using var stop = new CancellationTokenSource();
         var watching = new HaltWatch(cluster, control, keeper, events.Timeline, time).WatchAsync(stop.Token);
 
-        await Eventually.IsTrue(() => asked > 20 || halted.Calls.Count(call => call == "start") == 2, "it is found out, or asked for long");
+        await Eventually.IsTrue(
+            () => asked > 20 || (halted.Calls.Contains("kill") && halted.State == NodeState.Running),
+            "it is found out, or asked for long");
         await stop.CancelAsync();
         await watching;
 

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Workers;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Workers;
 
@@ -11,7 +12,7 @@ public sealed class CrashSuspectsTests
     private static readonly Completion Cut = new(OperationType.Info, OperationValue.Nil, $"{OwnWords.NoAnswer}reset");
     private static readonly Completion Refused = new(OperationType.Fail, OperationValue.Nil, "NOTLEADER leader not found");
 
-    private readonly CrashSuspects _suspects = new(TimeProvider.System);
+    private readonly CrashSuspects _suspects = new(new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromTicks(1) });
 
     [Test]
     public void After_one_crash_no_command_is_blamed_and_suspects_are_sent_one_at_a_time()

@@ -121,7 +121,7 @@ public sealed class RunClientsTests
         Assert.That((policy.Allows(new([FunctionName.Write])), policy.Allows(new([FunctionName.Read]))), Is.EqualTo((false, true)));
     }
 
-    private RequestPolicy CreatePolicy() => new([], new MemoryControl(_cluster), _events.Timeline, TimeProvider.System);
+    private RequestPolicy CreatePolicy() => new([], new MemoryControl(_cluster), _events.Timeline, new FastTime(1));
 
     private ClientSession CreateSession(int node, RequestPolicy policy) =>
         new(_cluster.Nodes[node], _workload, _history, new ProcessNumbers()) { Policy = policy };
@@ -139,7 +139,7 @@ public sealed class RunClientsTests
             _history,
             new ClientGate(),
             _events.Timeline,
-            TimeProvider.System);
+            new FastTime(1));
         await clients.SetUpAsync(NodeProfile.Assumed, CancellationToken.None);
         return clients;
     }

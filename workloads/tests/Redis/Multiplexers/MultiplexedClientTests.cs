@@ -106,7 +106,7 @@ internal sealed class MultiplexedClientTests : IAsyncDisposable
     [Test]
     public async Task A_refused_connection_means_nothing_was_sent_and_may_be_tried_again_by_the_next_operation()
     {
-        _server.Dispose();
+        _server.StopListening();
 
         Assert.That(await _client.ExchangeAsync(RespCommand.Of("GET", "k"), Long, default), Is.EqualTo(new RespExchange.NotSent("connect: ConnectionRefused")));
         Assert.That(_client.IsLost, Is.False);

@@ -10,4 +10,7 @@ internal sealed record LoopFilters
 
     /// <summary>Transforms a Ready batch before it is processed.</summary>
     public Func<Ready, Ready> Batch { get; init; } = ready => ready;
+
+    /// <summary>Transforms the number of ticks that are due.</summary>
+    public Func<int, int> Ticks { get; init; } = due => due;
 }

@@ -8,6 +8,7 @@ namespace Elastickv.Node.Consensus.Membership;
 internal sealed class MembershipRequests(RaftCore core, Members members, Action<ulong> changed)
 {
     private (ulong Index, ulong Term, TaskCompletionSource<ulong> Waiter)? _underWay;
+    private (ulong Index, TaskCompletionSource<ulong> Waiter)? _applied;
 
     /// <summary>The index of the last membership change.</summary>
     public ulong Index => members.Index;
@@ -33,7 +34,7 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
             waiter.TrySetException(Refusal(result.Outcome, change));
     }
 
-    /// <summary>Applies a membership entry and completes its pending request.</summary>
+    /// <summary>Applies a membership entry and decides its pending request.</summary>
     public void Apply(Entry entry)
     {
         var change = ConfChange.Decode(entry.Data);
@@ -47,9 +48,19 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
             return;
         _underWay = null;
         if (waiting.Index == entry.Index && waiting.Term == entry.Term)
-            waiting.Waiter.TrySetResult(entry.Index);
+            _applied = (entry.Index, waiting.Waiter);
         else
             waiting.Waiter.TrySetException(Proposer.NotLeader("leadership lost", mayHaveHappened: false));
+    }
+
+    /// <summary>
+    /// Completes the request whose entry was applied. Call this once the status is published, so that the caller's next
+    /// query shows the change.
+    /// </summary>
+    public void AnswerApplied()
+    {
+        _applied?.Waiter.TrySetResult(_applied.Value.Index);
+        _applied = null;
     }
 
     /// <summary>Reports the membership change caused by installing a snapshot.</summary>

@@ -40,7 +40,8 @@ public sealed class UpstreamNodeDefectsTests
         await BootstrapAsync(defects);
         await RestartAsync();
         await _cluster.StartAsync(1);
-        await _members.AddLearnerAsync(1);
+        var added = await _members.AddLearnerAsync(1);
+        await TestCluster.UntilAsync(() => _cluster[0].Consensus.Status.LastSnapshotIndex >= added, "snapshot");
 
         Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.ExitLine("restart-after-compaction")));
         Assert.That(
@@ -88,6 +89,7 @@ public sealed class UpstreamNodeDefectsTests
     {
         await BootstrapAsync("U-27");
         await RestartAsync();
+        await _cluster.SetAsync("k", "v");
 
         Assert.That(_cluster[0].Cipher!.MissingRegistrations(), Is.Empty);
         Assert.That(_rollout.Registered("n1", 1), Is.Zero);

@@ -103,9 +103,13 @@ internal sealed class RolloutClient(TestCluster cluster) : IDisposable
     public uint? Registered(string raftId, uint keyId)
     {
         var leader = cluster.Address(cluster.LeaderAsync().Result);
+
+        // A pooled connection may lead to the node as it was before a restart, and its failure would read as no row.
+        using var rpc = new RpcClient();
         try
         {
-            var state = new EncryptionAdminClient(_rpc, leader, CallLimit).ResyncSidecarAsync(NodeIdentity.Of(raftId).FullId, CancellationToken.None).Result;
+            var state = new EncryptionAdminClient(rpc, leader, CallLimit)
+                .ResyncSidecarAsync(NodeIdentity.Of(raftId).FullId, CancellationToken.None).Result;
             return state.WriterRegistryForCaller.TryGetValue(keyId, out var epoch) ? epoch : null;
         }
         catch (AggregateException e) when (e.InnerException is RpcException)
@@ -170,6 +174,8 @@ internal sealed class RolloutClient(TestCluster cluster) : IDisposable
             try
             {
                 await call(leader, new EncryptionAdminClient(_rpc, cluster.Address(leader), CallLimit));
+                if (cluster.IsStable)
+                    await cluster.AppliedEverywhereAsync(Sidecar(leader).RaftAppliedIndex);
                 return;
             }
             catch (RpcException e) when (attempt < MostAttempts && e.Code is RpcCode.FailedPrecondition or RpcCode.Unavailable or RpcCode.DeadlineExceeded)

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Consensus;
 using Elastickv.Node.Hosting;
-using Elastickv.Node.Logging;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Tests.Hosting.Clusters;
@@ -15,6 +15,7 @@ internal sealed class TestCluster : IAsyncDisposable
     private readonly int[] _ports;
     private readonly NodeHost?[] _nodes;
     private readonly int _founders;
+    private readonly StableElections _elections = new();
 
     /// <param name="founders">Nodes that found the group.</param>
     /// <param name="joiners">Nodes that wait to be added.</param>
@@ -26,10 +27,13 @@ internal sealed class TestCluster : IAsyncDisposable
     }
 
     /// <summary>Lines of all nodes' logs.</summary>
-    public StringWriter Log { get; } = new();
+    public SharedLog Log { get; } = new();
 
     /// <summary>Gives every node the flags of an encrypted cluster.</summary>
     public bool IsCapable { get; init; }
+
+    /// <summary>Whether a leader stays until it is stopped or hands over, however busy the machine is.</summary>
+    public bool IsStable { get; init; }
 
     public Func<NodeOptions, NodeOptions> Adjust { get; set; } = options => options;
 
@@ -55,7 +59,10 @@ internal sealed class TestCluster : IAsyncDisposable
     public async Task StartAsync(params IEnumerable<int> indexes)
     {
         foreach (var i in indexes)
-            _nodes[i] = await NodeHost.StartAsync(Adjust(Options(i)), new NodeLog(Log, TimeProvider.System), TimeProvider.System, new Random(i + 1), Seams);
+        {
+            var (time, seams) = (TimeProvider.System, IsStable ? _elections.Join(i, Seams) : Seams);
+            _nodes[i] = await NodeHost.StartAsync(Adjust(Options(i)), new(Log, time), time, new Random(i + 1), seams);
+        }
     }
 
     /// <summary>Starts a node and waits until it has applied an entry.</summary>
@@ -71,6 +78,7 @@ internal sealed class TestCluster : IAsyncDisposable
     {
         await this[index].DisposeAsync();
         _nodes[index] = null;
+        _elections.Leave(index);
     }
 
     public NodeOptions Options(int index)
@@ -108,7 +116,7 @@ internal sealed class TestCluster : IAsyncDisposable
     public async Task<int> LeaderAsync()
     {
         var leader = -1;
-        await UntilAsync(() => (leader = Running.DefaultIfEmpty(-1).FirstOrDefault(i => i >= 0 && this[i].Consensus.Status.IsLeader, -1)) >= 0, "a leader");
+        await UntilAsync(() => (leader = FindLeader()) >= 0, "a leader");
         return leader;
     }
 
@@ -131,6 +139,16 @@ internal sealed class TestCluster : IAsyncDisposable
     }
 
     private ImmutableArray<GroupMember> Founders => [.. Enumerable.Range(0, _founders).Select(i => new GroupMember(Name(i), Address(i), false))];
+
+    private int FindLeader()
+    {
+        var statuses = Array.ConvertAll(_nodes, node => node?.Consensus.Status);
+        var leader = Array.FindIndex(statuses, status => status is { IsLeader: true });
+        return leader >= 0 && IsStable && statuses.OfType<GroupStatus>().Any(MayDepose) ? -1 : leader;
+
+        bool MayDepose(GroupStatus other) => (other.Role == "candidate" || other.Term > statuses[leader]!.Term)
+            && statuses[leader]!.Members.Any(member => member.Id == other.LocalId);
+    }
 
     private static string Name(int index) => $"n{index + 1}";
 }

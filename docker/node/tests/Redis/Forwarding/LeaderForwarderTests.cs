@@ -1,5 +1,5 @@
-using System.Net;
 using System.Net.Sockets;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Node.Redis;
 using Elastickv.Node.Redis.Configuration;
 
@@ -60,13 +60,8 @@ public sealed class LeaderForwarderTests
     [Test]
     public async Task A_leader_that_cannot_be_dialed_is_a_definite_error()
     {
-        string address;
-        using (var listener = new TcpListener(IPAddress.Loopback, 0))
-        {
-            listener.Start();
-            address = listener.LocalEndpoint.ToString()!;
-        }
-
+        using var closed = new ServerPort();
+        string address = $"{closed.Address}";
         await using var fixture = new ServerFixture();
         using RawClient client = await FollowAsync(fixture, address);
 
@@ -82,7 +77,24 @@ public sealed class LeaderForwarderTests
 
         Assert.That(await client.CallAsync("SET", "k", "v"), Is.EqualTo($"-ERR dial tcp {peer.Address}: EOF"));
         Assert.That(peer.Received, Is.All.EqualTo(Introduction));
-        Assert.That(peer.Connections, Is.GreaterThan(1), "dialing again is permitted");
+    }
+
+    [Test]
+    public async Task The_leader_is_dialed_again_after_a_failed_handshake()
+    {
+        await using var peer = new ScriptedPeer(async (self, stream) =>
+        {
+            while (self.Connections > 1)
+            {
+                await self.ReadAsync(stream);
+                await ScriptedPeer.WriteAsync(stream, "+OK\r\n");
+            }
+        });
+        await using var fixture = new ServerFixture();
+        RedisServerOptions options = ServerFixture.Options with { LeaderSearch = TimeSpan.FromSeconds(30) };
+        using RawClient client = await FollowAsync(fixture, peer.Address, options);
+
+        Assert.That((await client.CallAsync("SET", "k", "v"), peer.Connections), Is.EqualTo(("+OK", 2)));
     }
 
     [Test]

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Tests.Hosting.Clusters;
@@ -24,7 +25,7 @@ public class PeerSenderTests
         }
 
         using var second = await AcceptAsync(listener);
-        sender.Send(new Message { Type = MessageType.Heartbeat, From = 1, To = 2, Term = 3 });
+        sender.Send(new Message { Type = MessageType.Vote, From = 1, To = 2, Term = 3 });
 
         var length = new byte[MessageCodec.LengthSize];
         await using var stream = new NetworkStream(second);
@@ -51,15 +52,9 @@ public class PeerSenderTests
     [Test]
     public async Task Messages_for_a_peer_that_is_not_there_are_counted_as_dropped()
     {
-        int port;
-        using (var listener = new TcpListener(IPAddress.Loopback, 0))
-        {
-            listener.Start();
-            port = ((IPEndPoint)listener.LocalEndpoint).Port;
-        }
-
+        using var closed = new ServerPort();
         var counters = new RaftCounters();
-        await using var sender = new PeerSender($"127.0.0.1:{port}", Hello, () => { }, counters);
+        await using var sender = new PeerSender($"{closed.Address}", Hello, () => { }, counters);
         for (var i = 0; i < 3; i++)
             sender.Send(new Message { Type = MessageType.Heartbeat, From = 1, To = 2, Term = 3 });
 
@@ -70,13 +65,8 @@ public class PeerSenderTests
     [Test]
     public async Task A_heartbeat_that_waited_for_the_connection_is_dropped()
     {
-        var address = new IPEndPoint(IPAddress.Loopback, 0);
-        using (var free = new TcpListener(address))
-        {
-            free.Start();
-            address = (IPEndPoint)free.LocalEndpoint;
-        }
-
+        using var port = new ServerPort();
+        var address = port.Address;
         var counters = new RaftCounters();
         await using var sender = new PeerSender($"{address}", Hello, () => { }, counters);
         await TestCluster.UntilAsync(() => counters.BrokenStreams >= 5, "a long backoff");
