@@ -169,7 +169,7 @@ public sealed class LinearizabilityCheckerTests
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-            Assert.That(result.Findings.Select(finding => (finding.Key, finding.Kind)), Is.EqualTo(new[] { ("y", "not-linearizable"), ("q", "gave-up") }));
+            Assert.That(result.Findings.Select(finding => (finding.Key, finding.Kind)), Is.EqualTo(new[] { ("y", "garbage-read"), ("q", "gave-up") }));
         });
     }
 
