@@ -57,7 +57,7 @@ public static class CauseFinder
         damage.ApplyToClients();
         ImplicationRules.ApplyToClients(clues);
         OutageRules.Apply(run, clues);
-        if (clues.Find(clue => clue.Finding.Kind == StoreFull.Note) is { } full)
+        if (clues.Find(clue => clue.Finding.Kind is StoreFull.Note or StoreFull.ShortageNote) is { } full)
             clues.FindAll(clue => !clue.IsViolation).ForEach(clue => clue.Follow(full));
 
         var groups = clues.GroupBy(clue => (clue.Signature, clue.Diagnosis)).Select(group => group.ToList()).ToList();

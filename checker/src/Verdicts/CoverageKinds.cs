@@ -146,6 +146,12 @@ internal static class CoverageKinds
         AffectsEveryCheck = true,
     };
 
+    public static readonly FindingKind MachineShortage = new("machine-shortage")
+    {
+        Advice = "Check this machine's limits with the doctor command, and replay the run.",
+        AffectsEveryCheck = true,
+    };
+
     public static readonly FindingKind CutShort = new("cut-short")
     {
         Advice = Remedies.LetFinish,

@@ -31,7 +31,7 @@ internal static class LoadEffects
 
         // The suite ran out of time, memory or space.
         EvidenceKinds.GaveUp, EvidenceKinds.MemoryLimit, HistoryKinds.NotDecided, HistoryKinds.PartlyDecided,
-        CoverageKinds.StoreFull,
+        CoverageKinds.StoreFull, CoverageKinds.MachineShortage,
     ];
 
     public static bool Explain(Finding doubt) => Kinds.Contains(KindCatalogue.Of(doubt.Kind));

@@ -27,8 +27,10 @@ public static class CommandLine
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error) => RunAsync(args, output, error, FaultCatalogue.All);
 
     /// <param name="isLinux">Overrides the operating system, for tests.</param>
+    /// <param name="ownsProcess">Whether the command may change the limits and variables of this process.</param>
     internal static async Task<int> RunAsync(
-        string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null)
+        string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null,
+        bool ownsProcess = false)
     {
         using var signals = new Signals();
         args = ExpandAliases(args);
@@ -60,7 +62,9 @@ public static class CommandLine
             };
             return await (FormatsOption.Read(parsed)?.Apply(Invoke) ?? Invoke());
 
-            Task<int> Invoke() => parsed.InvokeAsync(configuration, signals.Stop);
+            Task<int> Invoke() => ownsProcess && LinuxOnly.CommandOf(parsed) is { } name
+                ? MachineSetup.RunAsync(name, stop => parsed.InvokeAsync(configuration, stop), error, signals.Stop)
+                : parsed.InvokeAsync(configuration, signals.Stop);
         }
         catch (Exception exception) when (IsBadInput(exception))
         {

@@ -1,10 +1,14 @@
 using Elastickv.Jepsen.Cli;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Nemesis;
 
 const int NarrowestTerminal = 60;
 if (!Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns)
     TextLayout.TerminalWidth = Math.Max(columns, NarrowestTerminal);
 Console.SetOut(new HangupTolerantWriter(Console.Out));
 Console.SetError(new HangupTolerantWriter(Console.Error));
-return await CommandLine.RunAsync(args, Console.Out, Console.Error);
+if (LoopbackBypass.IsNeeded)
+    LoopbackBypass.Install();
+return await CommandLine.RunAsync(args, Console.Out, Console.Error, FaultCatalogue.All, ownsProcess: true);

@@ -2,6 +2,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
 
@@ -9,21 +10,22 @@ namespace Elastickv.Jepsen.Harness.Doctor;
 /// <param name="store">The folder of all runs; need not exist yet.</param>
 public sealed class MachineExamination(string nodeBinary, string store)
 {
-    /// <summary>
-    /// The minimum free disk space in bytes. A three-node run has used 60 MB, and a soak of ten runs 600 MB.
-    /// </summary>
-    private const long DiskForOneRun = 256L << 20;
-    private const long EnoughDisk = 2L << 30;
-
-    /// <summary>
-    /// The minimum memory in bytes. Each of three reference nodes uses about 200 MB under load, as does the suite.
-    /// </summary>
-    private const long MemoryForOneRun = 1L << 30;
-    private const long EnoughMemory = 2L << 30;
     private const int Ports = 4 * 3;
 
     public IEnumerable<Examination> Examine() =>
-        [Binary(), Processors(), Memory(), Disk(), LoopbackPorts(), .. Enum.GetValues<KeyServiceKind>().Select(KeyService)];
+    [
+        Binary(),
+        Processors(),
+        .. MachineResources.Limits.Select(limit => limit.Examine(MachineCheck.UsualNodes)),
+        Folder(
+            store,
+            MachineResources.StoreDisk(store),
+            "no run can be stored",
+            "work in another folder, or give every command another --store"),
+        Folder(Path.GetTempPath(), MachineResources.TemporaryDisk, "no builds can be compared", "set TMPDIR"),
+        LoopbackPorts(),
+        .. Enum.GetValues<KeyServiceKind>().Select(KeyService),
+    ];
 
     private static Examination KeyService(KeyServiceKind kind)
     {
@@ -37,19 +39,6 @@ public sealed class MachineExamination(string nodeBinary, string store)
             : new Examination(subject, Grade.Good, "available");
     }
 
-    private static bool IsWritable(string folder)
-    {
-        try
-        {
-            File.Create(Path.Combine(folder, $".{Path.GetRandomFileName()}"), 1, FileOptions.DeleteOnClose).Dispose();
-            return true;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
-
     private Examination Binary() => File.Exists(nodeBinary)
         ? new Examination("node binary", Grade.Good, nodeBinary)
         : new Examination("node binary", Grade.Missing, $"{nodeBinary} does not exist",
@@ -59,26 +48,12 @@ public sealed class MachineExamination(string nodeBinary, string store)
         ? new Examination("processors", Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{Environment.ProcessorCount}"))
         : new Examination("processors", Grade.Limited, "1", "expect elections under load; a lower --rate helps");
 
-    private static Examination Memory() =>
-        GradeBytes("memory", GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, MemoryForOneRun, EnoughMemory, "close other programs, or lower --nodes");
-
-    private Examination Disk()
-    {
-        var folder = Path.GetFullPath(store);
-        while (!Path.Exists(folder) && Path.GetDirectoryName(folder) is { } parent)
-            folder = parent;
-        if (!IsWritable(folder))
-        {
-            return new Examination(
-                $"disk of {store}",
-                Grade.Limited,
-                $"no run can be stored, because {folder} is not a folder that you can write to",
-                "work in another folder, or give every command another --store");
-        }
-
-        var drive = new DriveInfo(folder);
-        return GradeBytes($"disk of {store}", drive.AvailableFreeSpace, DiskForOneRun, EnoughDisk, "remove old runs with elastickv-jepsen prune, or choose another --store");
-    }
+    private static Examination Folder(string path, MachineResource disk, string consequence, string remedy) =>
+        FolderSpace.IsWritable(path) ? disk.Examine(MachineCheck.UsualNodes) : new Examination(
+            disk.Name,
+            Grade.Limited,
+            $"{consequence}, because {FolderSpace.FindExisting(path)} is not a folder that you can write to",
+            remedy);
 
     private static Examination LoopbackPorts()
     {

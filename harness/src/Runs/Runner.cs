@@ -112,7 +112,7 @@ public sealed class Runner
             await RunStagesAsync(interruption with { Abandon = abandon.Token });
             return await CaptureAsync(abandon.Token);
         }
-        catch (Exception failure) when (failure is IOException or OperationCanceledException or ClusterException)
+        catch (Exception failure)
         {
             if (interruption.Abandon.IsCancellationRequested || !store.Check(failure))
                 throw;

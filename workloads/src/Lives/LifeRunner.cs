@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
@@ -65,6 +66,10 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
     public async Task StopAsync(CancellationToken stop)
     {
         await Task.WhenAll((_running?.Nodes ?? []).Select(node => node.ResetAsync(stop)));
+
+        // Each Raft log takes 64 MB or more of the temporary folder, and every start restores its own copy.
+        foreach (var node in _running?.Cluster.Nodes.OfType<ProcessNode>() ?? [])
+            await node.RestoreAsync(new DiskImage(node.Id, "empty", []), stop);
         _running = null;
     }
 

@@ -1,10 +1,17 @@
+using System.Text.Json.Serialization;
+
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>The file system that holds the run ran out of space, so later failures are not the node's fault.</summary>
+/// <summary>The run's file system or another resource ran out, so later failures are not the node's fault.</summary>
 [EventType("store-full")]
 public sealed record StoreFull(long FreeBytes) : EventData
 {
     public const string Note = "store-full";
+    internal const string ShortageNote = "machine-shortage";
 
-    public override string Describe() => $"{FreeBytes} bytes were left on the run store's file system";
+    /// <summary>What the machine lacked, with the remedy; null if that was space in the store.</summary>
+    [JsonInclude]
+    internal string? Shortage { get; init; }
+
+    public override string Describe() => Shortage ?? $"{FreeBytes} bytes were left on the run store's file system";
 }

@@ -132,7 +132,9 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         using var comparer = new BuildComparer(against, faults, _output, signals)
         {
             // Two clusters cannot share fixed ports.
-            Jobs = series.Runs[0] is { BasePort: null, Engines.Count: 0 } ? Math.Min(2, Environment.ProcessorCount) : 1,
+            Jobs = series.Runs[0] is { BasePort: null, Engines.Count: 0 }
+                ? CampaignJobs.Fit(Math.Min(2, Environment.ProcessorCount), series.Runs[0].Store, _output)
+                : 1,
         };
         var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(first, runs, series.Runs, policy)])
             .SingleAsync(CancellationToken.None);

@@ -123,6 +123,8 @@ internal sealed class NodeExecution
     private async Task<NodeExit> WatchAsync()
     {
         var code = await _process.Exited;
+        if (!_requested)
+            NodeProcesses.ReportExit(new CommandResult(code, string.Join('\n', _output.Lines)));
         return new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines }.StampIfUnrequested();
     }
 }

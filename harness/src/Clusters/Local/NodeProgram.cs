@@ -112,7 +112,9 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         });
         try
         {
-            await process.Exited.WaitAsync(limit, time, cancellationToken);
+            var code = await process.Exited.WaitAsync(limit, time, cancellationToken);
+            lock (output)
+                NodeProcesses.ReportExit(new CommandResult(code, output.ToString()));
         }
         catch (TimeoutException)
         {
@@ -167,6 +169,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     private async Task<ChildProcess> SpawnAsync(ImmutableArray<string> arguments, string folder, Action<ReadOnlyMemory<byte>> log)
     {
         var process = await ChildProcess.StartAsync(new ProcessCommand(path, arguments, folder, environment), registry, log);
+        NodeProcesses.Add(process);
         _folders[process.Pid] = folder;
         _ = process.Exited.ContinueWith(_ => _folders.TryRemove(process.Pid, out var _), TaskScheduler.Default);
         return process;

@@ -9,4 +9,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// <param name="Environment">Variables set on top of the suite's own.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProcessCommand(
-    string Program, ImmutableArray<string> Arguments, string Folder, ImmutableDictionary<string, string> Environment);
+    string Program, ImmutableArray<string> Arguments, string Folder, ImmutableDictionary<string, string> Environment)
+{
+    /// <summary>Whether this is a user's own program, to which <see cref="ChildEnvironment"/> does not apply.</summary>
+    internal bool KeepsCallerEnvironment { get; init; }
+}

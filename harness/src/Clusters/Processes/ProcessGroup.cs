@@ -23,8 +23,12 @@ internal static class ProcessGroup
         using var log = new LogFile(logPath, MaxLogBytes);
         using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
         var tag = $"JEPSEN_PROCESS_TAG={Guid.NewGuid():N}";
-        var watched =
-            command with { Program = "sh", Arguments = ["-c", Watch(tag), command.Program, .. command.Arguments] };
+        var watched = command with
+        {
+            Program = "sh",
+            Arguments = ["-c", Watch(tag), command.Program, .. command.Arguments],
+            KeepsCallerEnvironment = true,
+        };
         var child = await ChildProcess.StartAsync(watched, registry, line => log.Append(line.Span));
         try
         {

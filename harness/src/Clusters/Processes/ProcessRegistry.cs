@@ -9,6 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// </summary>
 public sealed class ProcessRegistry : IDisposable
 {
+    private const string Subfolder = "elastickv-jepsen/processes";
     private const string BootIdFile = "/proc/sys/kernel/random/boot_id";
     private static readonly TimeSpan DeathLimit = TimeSpan.FromSeconds(10);
     private static int _opened;
@@ -26,7 +27,7 @@ public sealed class ProcessRegistry : IDisposable
 
     /// <summary>
     /// The per-user registry folder: <c>elastickv-jepsen/processes</c> under <c>$XDG_STATE_HOME</c>,
-    /// <c>~/.local/state</c> or a temporary folder, in that order.
+    /// <c>~/.local/state</c> or a temporary folder, whichever is the first that can be written.
     /// </summary>
     public static string DefaultFolder
     {
@@ -34,10 +35,11 @@ public sealed class ProcessRegistry : IDisposable
         {
             var state = Environment.GetEnvironmentVariable("XDG_STATE_HOME");
             var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
-            var root = !string.IsNullOrEmpty(state) ? state
-                : Directory.Exists(home) ? Path.Combine(home, ".local", "state")
-                : Path.Combine(Path.GetTempPath(), Environment.UserName);
-            return Path.Combine(root, "elastickv-jepsen", "processes");
+            string?[] roots = [state, Directory.Exists(home) ? Path.Combine(home, ".local", "state") : null];
+            return roots.Where(root => !string.IsNullOrEmpty(root))
+                    .Select(root => Path.Combine(root!, Subfolder))
+                    .FirstOrDefault(folder => FolderSpace.IsWritable(folder) && FolderSpace.ReadFreeBytes(folder) > 0)
+                ?? Path.Combine(Path.GetTempPath(), Environment.UserName, Subfolder);
         }
     }
 

@@ -40,7 +40,7 @@ internal sealed class ProcessSpawner
         try
         {
             _prefix ??= Wrappers().First(IsUsable);
-            started.SetResult(Start([.. _prefix, command.Program, .. command.Arguments], command.Folder, command.Environment));
+            started.SetResult(Start(_prefix.Value, command));
         }
         catch (Exception e)
         {
@@ -74,7 +74,7 @@ internal sealed class ProcessSpawner
             return true;
         try
         {
-            using var trial = Start([.. wrapper, "true"], folder: "/", ImmutableDictionary<string, string>.Empty);
+            using var trial = Start(wrapper, new("true", [], Folder: "/", ImmutableDictionary<string, string>.Empty));
             trial.WaitForExit();
             return trial.ExitCode == 0;
         }
@@ -84,11 +84,13 @@ internal sealed class ProcessSpawner
         }
     }
 
-    private static Process Start(ReadOnlySpan<string> words, string folder, ImmutableDictionary<string, string> environment)
+    private static Process Start(ImmutableArray<string> wrapper, ProcessCommand command)
     {
+        var umask = command.KeepsCallerEnvironment ? [] : ChildEnvironment.UsualUmask;
+        ReadOnlySpan<string> words = [.. wrapper, .. umask, command.Program, .. command.Arguments];
         var start = new ProcessStartInfo(words[0])
         {
-            WorkingDirectory = folder,
+            WorkingDirectory = command.Folder,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -96,7 +98,9 @@ internal sealed class ProcessSpawner
         };
         foreach (var word in words[1..])
             start.ArgumentList.Add(word);
-        foreach (var (name, value) in environment)
+        if (!command.KeepsCallerEnvironment)
+            ChildEnvironment.Normalize(start.Environment);
+        foreach (var (name, value) in command.Environment)
             start.Environment[name] = value;
         var process = Process.Start(start)!;
         // No node reads its input; a closed one cannot swallow the terminal's.

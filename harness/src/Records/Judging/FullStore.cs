@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
 /// <summary>
-/// Downgrades findings made after the run store's disk filled up, since that causes failures that are not the nodes'
-/// fault.
+/// Downgrades findings made after the run store's disk filled up or the machine ran out of something else, since that
+/// causes failures that are not the nodes' fault.
 /// </summary>
 internal static class FullStore
 {
@@ -20,11 +20,14 @@ internal static class FullStore
     {
         if (run.Timeline.FirstOrDefault(happened => happened.Data is StoreFull) is not { } full)
             return verdict;
-        var message = string.Create(
-            CultureInfo.InvariantCulture,
-            $"The disk of the store was full at {full.Time / 1e9:0.0} s, so later findings prove nothing. Free some space and run again.");
-        var reason = new Finding(CoverageKinds.StoreFull, message) { IsDoubt = true, Time = full.Time };
-        var store = new CheckResult("store", Verdict.Unknown, [reason], ImmutableSortedDictionary<string, long>.Empty);
+        var seconds = (full.Time / 1e9).ToString("0.0", CultureInfo.InvariantCulture);
+        var (check, kind, message) = full.Data is StoreFull { Shortage: { } shortage }
+            ? ("machine", CoverageKinds.MachineShortage, $"{shortage} Findings after {seconds} s prove nothing.")
+            : ("store", CoverageKinds.StoreFull,
+                $"The disk of the store was full at {seconds} s, so later findings prove nothing. "
+                + "Free some space and run again.");
+        var reason = new Finding(kind, message) { IsDoubt = true, Time = full.Time };
+        var store = new CheckResult(check, Verdict.Unknown, [reason], ImmutableSortedDictionary<string, long>.Empty);
         return verdict with { Results = [store, .. verdict.Results.Select(result => Apply(run, result, full.Time - Margin))] };
     }
 

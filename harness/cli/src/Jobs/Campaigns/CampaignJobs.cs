@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -29,6 +30,10 @@ internal static class CampaignJobs
         File.WriteAllText(path, jobs.ToString(CultureInfo.InvariantCulture));
         return jobs;
     }
+
+    /// <summary>Returns as many of the wanted jobs as this machine has room for.</summary>
+    public static int Fit(int jobs, string store, TextWriter output) => MachineCheck
+        .With(MachineResources.StoreDisk(store)).FitJobs(jobs, MachineCheck.UsualNodes, output.WriteLine);
 
     /// <summary>
     /// Raises the thread pool's minimum, so that checking one run on every core does not starve other clusters' clients

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -95,7 +96,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             stop.ThrowIfCancellationRequested();
             await using var cluster = new RequestCluster(_subject.Node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
             var trial = new RequestTrial(file, cluster) { OtherBugs = _files.FindOtherBugs(issue), TimeLimit = limit };
-            return await trial.RunAsync(stop);
+            return await ShortageWatch.GuardAsync(trial.RunAsync, stop);
         }
         catch (Exception failure) when (stop.IsCancellationRequested
             || failure is ClusterException or NodeFlagsException or PlanException or BadInputException or DeadlineException)

@@ -42,8 +42,8 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
             };
             return new CampaignRunner(CarryOutAsync, context.Journal, progress, TimeProvider.System)
             {
-                Jobs = order.Jobs,
                 SharesBudget = true,
+                Jobs = CampaignJobs.Fit(order.Jobs, order.Store, context.Output),
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
             }.RunAsync(planned, budget.FindLeft(share), end.Token);

@@ -59,7 +59,8 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             return;
 
         var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
-        using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = order.Jobs };
+        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
+        using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = jobs };
         await output.WriteLineAsync();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
         await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Jobs.Costs;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -42,9 +43,7 @@ internal static class LifeSession
             return empty with { NotCompared = [$"{LifeChange.Protocol}: they need the encryption flags"] };
         using var disks = TemporaryFolder.Create("lives");
 
-        // Nodes spend much of a life waiting for their timers, so there are more lanes than cores.
-        var most = request.Node.Driver == RunSubject.DockerDriver ? MaxContainerLanes : MaxLanes;
-        var lanes = Enumerable.Range(1, Math.Min(most, 2 * Environment.ProcessorCount)).Select(lane => new LifeLane(
+        var lanes = Enumerable.Range(1, CountLanes(request, print)).Select(lane => new LifeLane(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
             stored)).ToList();
@@ -69,5 +68,23 @@ internal static class LifeSession
         {
             await Task.WhenAll(lanes.Select(lane => lane.DisposeAsync().AsTask()));
         }
+    }
+
+    private static int CountLanes(TwinRequest request, Action<string> print)
+    {
+        // Nodes spend much of a life waiting for their timers, so there are more lanes than cores.
+        var wanted = 2 * Environment.ProcessorCount;
+        if (request.Node.Driver == RunSubject.DockerDriver)
+            return Math.Min(wanted, MaxContainerLanes);
+
+        // Each build of a lane runs two nodes at most. They have neither links nor load, and so need little.
+        var check = new MachineCheck(
+        [
+            MachineResources.OpenFiles with { Usual = 30 },
+            MachineResources.Memory with { Usual = 64 << 20 },
+            MachineResources.Threads,
+            MachineResources.TemporaryDisk,
+        ]);
+        return check.FitJobs(Math.Min(wanted, MaxLanes), request.Base is null ? 2 : 4, print);
     }
 }

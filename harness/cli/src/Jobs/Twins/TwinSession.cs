@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -41,7 +42,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Warn = line => (request.Warnings ?? output).WriteLine(ErrorLine.Of($"Warning: {line}")),
             AskRedis = redis.SendAsync,
         };
-        report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
+        var session = new TwinSession(request, judge, disks.Path, output);
+        report = await ShortageWatch.GuardAsync(end => session.CompareAsync(report, end), stop);
         if (redis.Problem is { } problem && request.Base is not null)
             report = report with { Notes = report.Notes.Add(problem) };
         report = (request.Approved?.ApplyTo(report) ?? report).WriteReproductions(folder);

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -18,6 +19,8 @@ internal static class ClusterFactory
     {
         try
         {
+            if (request.Driver.Driver == Driver.Process)
+                MachineCheck.With(MachineResources.StoreDisk(request.Store)).Require(request.Plan.Settings.Nodes);
             return request.Plan.Settings.KekService is { } kind
                 ? await CreateWithServiceAsync(kind, request, folder, say, stop)
                 : await CreateAsync(request, service: null, folder, say, stop);

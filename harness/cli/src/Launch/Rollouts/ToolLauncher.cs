@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
@@ -19,7 +20,7 @@ internal static class ToolLauncher
         try
         {
             var package = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(script)))[..16];
-            if (dataFolder.Length > 0)
+            if (dataFolder.Length > 0 && FolderSpace.AllowsPrograms(dataFolder))
                 return Copy(script, Directory.CreateDirectory(Path.Combine(dataFolder, "elastickv-jepsen", package)));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
