@@ -13,7 +13,9 @@ internal sealed class ShortageWatch : IDisposable
     private readonly IReadOnlyList<MachineResource> _resources;
     private readonly KernelCounters _kernel;
     private readonly long _earlierKills;
-    private MachineResource? _lacking;
+
+    // Its continuations run inline, so the work is cancelled before it can see the exit that showed the shortage.
+    private readonly TaskCompletionSource<MachineResource> _lacking = new();
 
     public ShortageWatch(IReadOnlyList<MachineResource> resources, KernelCounters kernel)
     {
@@ -38,11 +40,11 @@ internal sealed class ShortageWatch : IDisposable
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var working = work(end.Token);
+        var ending = Task.WhenAny(working, _lacking.Task).ContinueWith(
+            _ => end.Cancel(), default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
         while (!working.IsCompleted && Find() is null)
             await Task.WhenAny(working, Task.Delay(Pause, time, CancellationToken.None));
-        if (!working.IsCompleted)
-            await end.CancelAsync();
-        await ((Task)working).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(ending, working).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return Find(working.Exception) is { } lacking ? throw new ClusterException(lacking.Shortage) : await working;
     }
 
@@ -53,7 +55,7 @@ internal sealed class ShortageWatch : IDisposable
         Remember(_resources.FirstOrDefault(resource => resource.IsExhausted()));
         for (; failure is not null; failure = failure.InnerException)
             Remember(Explain($"{failure.GetType().Name}: {failure.Message}"));
-        return Volatile.Read(ref _lacking);
+        return _lacking.Task.IsCompleted ? _lacking.Task.Result : null;
     }
 
     public void ObserveExit(CommandResult exit) => Remember(exit.ExitCode switch
@@ -68,5 +70,9 @@ internal sealed class ShortageWatch : IDisposable
 
     private MachineResource? Explain(string error) => _resources.FirstOrDefault(resource => resource.Explains(error));
 
-    private void Remember(MachineResource? lacking) => Interlocked.CompareExchange(ref _lacking, lacking, null);
+    private void Remember(MachineResource? lacking)
+    {
+        if (lacking is not null)
+            _lacking.TrySetResult(lacking);
+    }
 }
