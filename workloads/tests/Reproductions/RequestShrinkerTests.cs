@@ -76,7 +76,8 @@ public sealed class RequestShrinkerTests
 
         // One task runs at a time, so every request of a wave has read its counter before the first one writes.
         var found = await new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler)
-            .StartNew(() => shrinker.RunAsync(RecordedRequest.Extract(history, Sought), TimeSpan.MaxValue, default)).Unwrap();
+            .StartNew(() => shrinker.RunAsync(RecordedRequest.Extract(history, Sought), TimeSpan.MaxValue, default))
+            .Unwrap();
         return found is var (requests, _) ? Format("redis", RedisModelWorkload.Kind, requests) : null;
 
         static Task<Func<IClient>> Start(IClient node) => Task.FromResult<Func<IClient>>(() => node);
