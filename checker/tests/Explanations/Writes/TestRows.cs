@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-/// <summary>Rows in elastickv's layout, as <see cref="LoggedRun.Entry"/> takes them. Null deletes a row.</summary>
+/// <summary>Rows in elastickv's layout, as <c>LoggedRun.Entry</c> takes them. Null deletes a row.</summary>
 internal static class TestRows
 {
     public static string Text(string key, string? value) =>
@@ -40,7 +40,7 @@ internal static class TestRows
         return Encoding.Latin1.GetString(bytes);
     }
 
-    private static string Sized(string key) => $"\0\0\0{(char)key.Length}{key}";
+    public static string Sized(string key) => Number(key.Length)[^sizeof(int)..] + key;
 
     private static string Row(string key, string? value) => value is null ? key : $"{key}={value}";
 }
