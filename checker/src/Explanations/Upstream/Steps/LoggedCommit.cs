@@ -90,11 +90,16 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
             yield return commit;
         }
 
-        // A retry can have the identity of its first attempt, but only after that has been aborted.
+        // A retry can have the identity of its first attempt, but only if that was aborted whole and never committed.
         bool AreRivals(LoggedRequest first, LoggedRequest second) =>
             !second.Rows.Select(Spell).SequenceEqual(first.Rows.Select(Spell))
-            && !phases.Exists(abort => abort.Phase == RequestPhase.Abort && abort.Order > first.Order
-                && abort.Order < second.Order && replay.GroupOf(abort) == replay.GroupOf(first));
+            && !IsUndone(first, phases.FindAll(one =>
+                one.Order > first.Order && one.Order < second.Order && replay.GroupOf(one) == replay.GroupOf(first)));
+
+        static bool IsUndone(LoggedRequest prepare, List<LoggedRequest> later) =>
+            !later.Exists(one => one is { Phase: RequestPhase.Commit, Outcome: RequestOutcome.Applied })
+            && prepare.Rows.TrueForAll(row =>
+                later.Exists(one => one.Phase == RequestPhase.Abort && one.Rows.Exists(own => own.Key == row.Key)));
 
         static (string, string?) Spell(Mutation row) =>
             (row.Key, row.Value is null ? null : Encoding.Latin1.GetString(row.Value));
