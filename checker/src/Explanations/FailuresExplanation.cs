@@ -21,7 +21,8 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
 
     /// <summary>
     /// Whether the error blocks all writes while the affected node is leader. Writes through any node may then fail
-    /// with any error, until a write succeeds or the trigger's time window ends.
+    /// with any error, until a write succeeds or the trigger's time window ends. Reads that a follower forwards may
+    /// time out behind the writes that do.
     /// </summary>
     public bool StopsWrites { get; init; }
 
@@ -63,8 +64,8 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         if (When is null && !Disturbed)
             context.RecordTriggers(attempts.Count);
         var signs = (windows.Count == 0 ? null : ShownBy?.FindWindows(context.Evidence)) ?? [];
-        var (excused, outageBegan, committed) = (0, (long?)null, long.MinValue);
-        var others = new List<Attempt>();
+        var (outageBegan, committed) = ((long?)null, long.MinValue);
+        var (others, explained) = (new List<Attempt>(), new List<Attempt>());
         foreach (var attempt in attempts)
         {
             if (attempt.HasStored && attempt.Invocation.Time > outageBegan)
@@ -86,13 +87,36 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
                 outageBegan = attempt.Completion.Time;
             if (!hasError && outageBegan is null)
                 others.Add(attempt);
-            else if (Excuse(context.History, attempt))
-                excused++;
+            else
+                explained.Add(attempt);
         }
 
+        if (StopsWrites)
+        {
+            explained.AddRange(FindReadsBehind(explained.FindAll(HasTimedOut), context.Evidence)
+                .Where(read => windows.Exists(window => IsAffected(window, read, leadership))));
+        }
+
+        var excused = explained.Count(attempt => Excuse(context.History, attempt));
         context.Count(excused, context.Evidence.Attempts.Count, "requests");
         NearMatches.ReportFailures(context, Error, others);
     }
+
+    private static bool HasTimedOut(Attempt attempt) => attempt.Completion.Failure == Failure.TimedOut;
+
+    /// <summary>
+    /// Finds the reads that timed out on a follower after a write was blocked, and before a later write succeeded.
+    /// Forwarded requests share a few connections to the leader, which a blocked write holds even after its client has
+    /// given up.
+    /// </summary>
+    private static IEnumerable<Attempt> FindReadsBehind(List<Attempt> blocked, RunEvidence evidence) =>
+        from read in evidence.Attempts
+        where !read.Request.Writes && HasTimedOut(read)
+            && evidence.Leadership.MayFollow(read.Node, read.Invocation.Time)
+        let since = blocked.Select(write => (long?)write.Invocation.Time).Where(at => at < read.Completion.Time).Max()
+        where since is not null && !evidence.Attempts.Exists(write =>
+            write.Invocation.Time > since && write.Completion.Time < read.Invocation.Time && write.HasStored)
+        select read;
 
     private static bool HasLostRace(Attempt loser, List<Attempt> attempts) => attempts.Exists(winner =>
         winner.Completion.Time >= loser.Invocation.Time && winner.Invocation.Time <= loser.Completion.Time

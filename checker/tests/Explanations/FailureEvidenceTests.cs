@@ -38,6 +38,22 @@ public sealed class FailureEvidenceTests
             .Explain(Unregistered with { StopsWrites = stopsWrites })
             .Causes.Single().Consequences.Contains("writes-keep-failing");
 
+    [TestCase(Timeout, null, "n3", 15, Timeout, ExpectedResult = true)]
+    [TestCase(Timeout, null, "n1", 15, Timeout, ExpectedResult = false, Description = "not forwarded")]
+    [TestCase(Timeout, null, "n3", 26, Timeout, ExpectedResult = false, Description = "too late")]
+    [TestCase(Timeout, null, "n3", 15, "ERR no cipher", ExpectedResult = false, Description = "answered")]
+    [TestCase(Timeout, 14, "n3", 15, Timeout, ExpectedResult = false, Description = "writes have resumed")]
+    [TestCase("writer not yet registered", null, "n3", 15, Timeout, ExpectedResult = false, Description = "no wait")]
+    public bool A_forwarded_read_may_time_out_behind_blocked_writes(
+        string writeError, int? resumed, string node, int second, string readError)
+    {
+        var sketch = Logged("n1", "registration failed").Calls(11, 13, "n3", "write", writeError);
+        if (resumed is { } time)
+            sketch.Call(time, "n1", "write", "k", value: "1");
+        var read = sketch.Call(second, node, "read", "k", readError);
+        return sketch.Run.ApplyEntry(Unregistered).History.Weakened.Contains(read);
+    }
+
     [Test]
     public void A_log_line_explains_nothing_after_the_next_commit()
     {
