@@ -56,6 +56,7 @@ public sealed class RedisStepTests
     [TestCase("0", "command [SADD a m 1]", "m", "SADD on an emptied set: the stored length is wrong")]
     [TestCase("0 expired", "command [SADD a m 1]", "", "SADD on an expired key: nothing is stored")]
     [TestCase("0 expired", "command [DEL a 0]", "1", "DEL on an emptied set: the stored length is wrong")]
+    [TestCase("b=v", "command [RENAME b a OK]", "w", "RENAME on an absent key: " + StepEffects.Invented)]
     [TestCase("v", "read [GET a nil]", "", "GET on a string: nothing is found")]
     [TestCase("m n 2", "read [SCARD a 1]", "", "SCARD on a set: the reply is wrong")]
     [TestCase("v", "multi [EXISTS a 0] [GET a w]", "", "GET in MULTI on a string: " + StepEffects.Invented)]
@@ -87,7 +88,10 @@ public sealed class RedisStepTests
     [TestCase("[HINCRBY a f 1 8]", "[HSET a f 1 0]")]
     [TestCase("[ZINCRBY a 2 m \"3\"]", "[ZADD a 2 m 0]")]
     [TestCase("[ZADD a NX 2 m 0] [ZCARD a 1]", "[ZADD a NX 2 x 0] [ZCARD a 1]")]
-    [TestCase("[SADD a x 1] [SADD a y [[error WRONGTYPE]]]", "[SADD a x 1] [SADD a y 1]")]
+    [TestCase("[SADD a m 1] [SADD a y [[error WRONGTYPE]]]", "[SADD a x 1] [SADD a y [[error WRONGTYPE]]]")]
+    [TestCase("[HSET a f 7 1] [GET a [[error WRONGTYPE]]]", "[HSET a g 7 1] [GET a [[error WRONGTYPE]]]")]
+    [TestCase("[HSET a f 7 1] [SET a v NX nil]", "[HSET a g 7 1] [SET a v NX nil]")]
+    [TestCase("[HSET a f 7 1] [SETNX a v 0]", "[HSET a g 7 1] [SETNX a v 0]")]
     public void A_key_of_several_types_still_bounds_replies_and_rows(string right, string wrong)
     {
         var rows = Write(RowSet.Empty, "m n 2 hash zset");

@@ -34,6 +34,21 @@ public sealed class TriggeredStepsTests
         return IsAccepted(Replace(overtaker: 52, call), Late);
     }
 
+    [TestCase(52UL, null, "", ExpectedResult = true)]
+    [TestCase(50UL, null, "", ExpectedResult = false, Description = "no late commit")]
+    [TestCase(52UL, null, "other", ExpectedResult = false, Description = "invented")]
+    [TestCase(52UL, "CNRYa", "", ExpectedResult = false, Description = "The source never vanished.")]
+    public bool A_rename_may_store_an_empty_string_if_a_late_commit_removes_its_source(
+        ulong overtaker, string? left, string stored)
+    {
+        var run = CreateSet().Entry(2, overtaker, "other=").Entry(2, 51, Text("y.b", left))
+            .Entry(52, 53, Text("y.c", stored))
+            .Calls($"command y [[{(left is null ? "DEL y.b 1" : $"SET y.b {left} OK")}]]",
+                "command y [[RENAME y.b y.c OK]]")
+            .Calls("read y [[GET y.c \"\"]]");
+        return IsAccepted(run, Late);
+    }
+
     [TestCase(50UL, 0, ExpectedResult = false)]
     [TestCase(52UL, 1, ExpectedResult = false)]
     [TestCase(52UL, 0, ExpectedResult = true)]

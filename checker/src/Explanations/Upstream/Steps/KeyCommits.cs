@@ -255,8 +255,11 @@ internal sealed class KeyCommits
             || (commit is null && step.ReportsChange && views.TrueForAll(one => one.Result.HasWrongRows)))
             yield break;
         var both = seen[^1].With(late.SelectMany(one => _commits[one.At].Stored).Where(row => row.Value is not null));
-        yield return new LooseKeys(
-            late.ConvertAll(one => one.Owner), [.. seen, both], StepPlacement.Torn, Miss(step, commit, late[0].At));
+        var miss = Miss(step, commit, late[0].At);
+        var shown = views.TrueForAll(view => view.Result is { HasWrongRows: true, Fault.Effect: StepEffects.Invented })
+            ? miss with { Describe = () => $"{miss.Describe()} {views[0].Result.Fault!.Describe()}" }
+            : miss;
+        yield return new LooseKeys(late.ConvertAll(one => one.Owner), [.. seen, both], StepPlacement.Torn, shown);
     }
 
     /// <summary>

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// known bug explains any other value.
 /// </summary>
 /// <param name="views">Its keys, in each state that it can have seen.</param>
-internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
+/// <param name="defaults">The values that it uses in place of one that vanished while it ran.</param>
+internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views, List<string> defaults)
 {
     private static readonly string[] Statuses =
     [
@@ -23,6 +24,7 @@ internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
         .SelectMany(keys => keys.SelectMany(key => key.Texts)
             .Concat(call.Commands.SelectMany(command => command.Words))
             .Concat(Statuses)
+            .Concat(defaults)
             .CountBy(Normalize, StringComparer.Ordinal))
         .ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal);
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Consistency.StoredValues;
@@ -27,7 +28,9 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private readonly List<int> _wrong = [];
 
     private HeldValues Held => field ??= new HeldValues(
-        call, [.. loose.Views.Prepend(before).Select(rows => _keys.ConvertAll(key => Read(rows, key)))]);
+        call,
+        [.. loose.Views.Prepend(before).Select(rows => _keys.ConvertAll(key => Read(rows, key)))],
+        call.Commands.Any(RenamesVanishedString) ? [""] : []);
 
     public StepResult Run()
     {
@@ -39,7 +42,8 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         // The paths on which a key has expired come last. A deviation that the replies prove may leave any rows.
         var path = paths.Find(one => _keys.TrueForAll(key => IsStored(one, key)))
             ?? paths.FindLast(one => one.Deviations.Length == paths[0].Deviations.Length)!;
-        var wrongKey = _keys.Find(key => !IsStored(path, key) && (path.Deviations.IsEmpty || StoresUnknown(key)));
+        var wrongKeys = _keys.FindAll(key => !IsStored(path, key));
+        var wrongKey = wrongKeys.Find(StoresUnknown) ?? (path.Deviations.IsEmpty ? wrongKeys.FirstOrDefault() : null);
         var changesOther = after.ClientKeys.Except(_keys.Select(RedisKeys.ToOwner), StringComparer.Ordinal)
             .Any(owner => after[owner] != before[owner] && !loose.Owners.Contains(owner));
         return new StepResult
@@ -52,7 +56,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
                 : null,
             WrongReplies = [.. _wrong],
             HasWrongRows = changesOther || wrongKey is not null,
-            LeavesOtherRows = wrongKey is null && !_keys.TrueForAll(key => IsStored(path, key)),
+            LeavesOtherRows = wrongKey is null && wrongKeys.Count > 0,
             IsApproximate = _uncertain.Count > 0,
             Deviations = path.Deviations,
         };
@@ -65,6 +69,14 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private StoredKey New(string key) => Read(after, key);
 
     private bool IsLoose(string key) => loose.Owners.Contains(RedisKeys.ToOwner(key));
+
+    /// <summary>
+    /// Checks whether a race can have removed the string that a RENAME moves, between the lookups of its type and its
+    /// value. elastickv then moves an empty string (adapter/redis_lua_context.go:1512).
+    /// </summary>
+    private bool RenamesVanishedString(RedisCommand command) =>
+        command is { Name: "RENAME", Keys: [var source, _] } && IsLoose(source)
+        && loose.Views.DistinctBy(rows => Read(rows, source).Entry?.Type == RedisEntry.Text).Skip(1).Any();
 
     /// <summary>
     /// Returns an acknowledged element that is neither stored afterwards nor present in a concurrent state, or null.

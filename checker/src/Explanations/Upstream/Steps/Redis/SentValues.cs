@@ -23,9 +23,13 @@ internal static class SentValues
     public static string? FindMissing(RedisCall call, string key, IEnumerable<StoredValue> stored)
     {
         var steps = call.Steps.RemoveAll(step => !step.Command.Keys.Contains(key));
-        if (!call.Call.IsOk || steps.Any(step => RedisReply.ErrorOf(step.Reply) is not null))
+
+        // After a WRONGTYPE, a script of elastickv accepts writes of that type, and commits only one of the types.
+        var writesAfterError = !steps.SkipWhile(step => RedisReply.ErrorOf(step.Reply) is null).All(ChangesNothing);
+        if (!call.Call.IsOk || (writesAfterError && call.Call.Function == RedisHistory.Script))
             return null;
-        var sent = steps.Where(step => !step.Command.IsReadOnly).Aggregate(Keyspace.Empty, Apply)[key];
+        steps = steps.RemoveAll(ChangesNothing);
+        var sent = steps.Aggregate(Keyspace.Empty, Apply)[key];
 
         // An increment or a conditional ZADD decides only that its member exists.
         var width = steps.Any(
@@ -62,6 +66,12 @@ internal static class SentValues
         return writes.Any(NamesLifetime) || stored.Deadlines.TrueForAll(deadline => deadline is null
             || others.Any(old => old.Deadlines.Contains(deadline) || old.IndexedDeadline == deadline));
     }
+
+    /// <summary>Checks whether a command only reads, or was refused.</summary>
+    private static bool ChangesNothing(RedisStep step) =>
+        step.Command.IsReadOnly || RedisReply.ErrorOf(step.Reply) is not null
+        || step is { Command.Name: "SETNX", Reply.Integer: 0 }
+        || (step is { Command.Name: "SET", Reply.IsNil: true } && !step.Command.Form.Split(' ').Contains("GET"));
 
     private static bool NamesLifetime(RedisStep step) =>
         step.Command is { Name: "SETEX" or "EXPIRE" or "PEXPIRE" } or { Name: "SET", Form: not "SET" };
