@@ -8,7 +8,14 @@ internal sealed class RequestDraw(RequestTable table, SeededRandom random)
     private readonly Dictionary<string, string> _pinned = new(StringComparer.Ordinal);
     private bool _needsSubject;
 
-    public Request Fill(Request row) => row with { Arguments = Placeholders.Replace(row.Arguments, Draw) };
+    public Request Fill(Request row)
+    {
+        var filled = Placeholders.Replace(row.Arguments, Draw);
+        return row with
+        {
+            Arguments = table.Protocol == RequestTable.Dynamo ? ExpressionPools.RemoveUnused(filled) : filled,
+        };
+    }
 
     /// <summary>
     /// Fills a setup request's variables with random values. The first variable marked <c>subject</c> gets its first

@@ -23,9 +23,11 @@ internal sealed class ErrorShares
         .Select(one => $"  {one.Key}: {one.Value.Errors} of {one.Value.All} replies");
 
     /// <summary>
-    /// Describes the cluster topologies on which over two thirds of replies are errors. Request table sections are not
-    /// rated, since many provoke errors deliberately.
+    /// Describes the cluster topologies on which over two thirds of replies are errors. Many sections provoke errors
+    /// deliberately, so one is named only if all its replies are.
     /// </summary>
-    public IEnumerable<string> ListRefusingRoutes() => _routes.Where(one => 3 * one.Value.Errors > 2 * one.Value.All)
-        .Select(one => $"most {one.Key}, where {one.Value.Errors} of {one.Value.All} replies were errors");
+    public IEnumerable<string> ListRefused() => _routes.Where(one => 3 * one.Value.Errors > 2 * one.Value.All)
+        .Select(one => $"most {one.Key}, where {one.Value.Errors} of {one.Value.All} replies were errors")
+        .Concat(_sections.Where(one => one.Value.Errors == one.Value.All && one.Value.All > 0)
+            .Select(one => $"{one.Key} beyond its errors, since the base refused all {one.Value.All} requests"));
 }

@@ -109,7 +109,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Doubts = [.. report.Doubts, .. unconfirmed.Union(_doubts, StringComparer.Ordinal), .. _ledger.ListDoubts()],
             HasUnconfirmed = unconfirmed.Count > 0,
             ErrorShares = [.. _errors.List()],
-            NotCompared = [.. _ledger.Omissions, .. _errors.ListRefusingRoutes()],
+            NotCompared = [.. _ledger.Omissions, .. _errors.ListRefused()],
             Notes = _derived + pair.CacheHits > 0 ? [$"{_derived} derived sequences were compared{stored}"] : [],
         };
         return Judge.AddExits(report, pair);

@@ -140,7 +140,7 @@ internal sealed class ComparisonRulesTests
     {
         var (usual, report) = (await CompareWithAsync("ERR"), await CompareWithAsync(error));
 
-        Assert.That((report.Equal, report.NotCompared.Length), Is.EqualTo((usual.Equal - 2, 1)));
+        Assert.That((report.Equal, report.NotCompared.Length), Is.EqualTo((usual.Equal - 2, 2)));
 
         static Task<TwinReport> CompareWithAsync(string error) => CompareAsync(Create(error), Create(error));
 

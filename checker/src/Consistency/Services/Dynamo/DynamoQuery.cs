@@ -46,6 +46,8 @@ internal sealed class DynamoQuery
             throw new NotInModelException("such a Segment");
         if (_start is not null && !table.RowOf(_start).StartsWith(_selection.Scope, StringComparison.Ordinal))
             throw new NotInModelException("an ExclusiveStartKey in another partition");
+        if (_start is not null && _selection.IsIndexed && !_selection.Keys.TrueForAll(_start.ContainsKey))
+            throw new NotInModelException("an incomplete ExclusiveStartKey");
     }
 
     private bool IsPaged => _start is not null || _limit < int.MaxValue;
@@ -104,10 +106,24 @@ internal sealed class DynamoQuery
         var transition = Transition.Of(context.Seen(_reply), (rows, expected));
         if (transition.Next.Count > 0 || _seen is null || !IsWellFormed(_seen)
             || reached.Zip(reached.Skip(1)).All(pair => _selection.MustPrecede(pair.First, pair.Second))
-            || !IsPartOf(_seen, Project(reached, context)))
+            || !FitsPromisedOrder(reached, context))
             return transition;
         var fitsOtherOrder = IsPaged ? context.IsEnabled(DynamoDeviations.OtherOrder) : _seen.Count == items.Count;
         return fitsOtherOrder ? new Transition(rows) : transition;
+    }
+
+    /// <summary>
+    /// Checks what holds however ties are ordered: a page has neither its start key nor an item before it, and has
+    /// every item between that key and its last one.
+    /// </summary>
+    private bool FitsPromisedOrder(List<JsonObject> reached, StepContext context)
+    {
+        var last = _reply!["LastEvaluatedKey"] as JsonObject;
+        var allowed = reached.Where(item =>
+            _start is null || (_selection.Compare(item, _start) != 0 && !_selection.MustPrecede(item, _start)));
+        var required = reached.Where(item => (_start is null || _selection.MustPrecede(_start, item))
+            && (last is null || _selection.MustPrecede(item, last)));
+        return IsPartOf(_seen!, Project(allowed, context)) && IsPartOf(Project(required, context), _seen!);
     }
 
     /// <summary>
