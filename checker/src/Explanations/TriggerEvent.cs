@@ -39,4 +39,10 @@ public enum TriggerEvent
 
     /// <summary>The route catalog changed, for example by a range split.</summary>
     NewRoutes,
+
+    /// <summary>
+    /// A node was seen to need or install a snapshot. The event lasts from when the node was cut off until it had
+    /// caught up.
+    /// </summary>
+    Lag,
 }

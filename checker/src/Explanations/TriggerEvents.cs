@@ -3,6 +3,7 @@ using System.IO.Enumeration;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -41,6 +42,7 @@ internal static class TriggerEvents
                 from split in FindPeriods(Period.Faults(timeline).RemoveAll(fault => fault.Name != "split-range"))
                 select split with { Nodes = [] }),
             TriggerEvent.Snapshot => evidence.Snapshots,
+            TriggerEvent.Lag => FindLags(evidence),
             TriggerEvent.Log => FindLines(trigger.Line!, evidence),
             TriggerEvent.Elected => timeline
                 .Where(entry => !entry.Nodes.IsEmpty
@@ -112,6 +114,18 @@ internal static class TriggerEvents
         where stop.Error.Handlers.Any(handler =>
             trigger.Name.Any(name => FileSystemName.MatchesSimpleExpression(name, handler, ignoreCase: true)))
         select At(stop.Event);
+
+    private static IEnumerable<TriggerWindow> FindLags(RunEvidence evidence)
+    {
+        // A reply may have been forwarded, so none shows that its node is back.
+        var absences = Absences.Find(evidence.Run, successes: []);
+        var waits = Absences.FindLags(evidence.Run)
+            .Select(lag => new TriggerWindow([lag.Node], lag.Begin, Math.Min(lag.End, evidence.Run.Timeline[^1].Time)));
+        return
+            from seen in waits.Concat(evidence.Snapshots)
+            let left = absences.Where(one => seen.Concerns(one.Node) && one.Rejoined >= seen.Begin)
+            select seen with { Begin = left.Select(one => one.Begin).Append(seen.Begin).Min() };
+    }
 
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 
