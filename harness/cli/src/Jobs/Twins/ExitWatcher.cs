@@ -32,6 +32,12 @@ internal static class ExitWatcher
             error = FindExit(running);
         }
 
+        if (error is null && replies is [.., { IsLost: true }])
+        {
+            await EndHaltedAsync(running.Where(node => node.State == NodeState.Running), stop);
+            error = FindExit(running);
+        }
+
         return replies.ConvertAll(one => one.IsLost && error is not null ? Lose(one.Sent, error) : one);
     }
 
