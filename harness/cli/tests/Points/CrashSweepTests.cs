@@ -58,11 +58,26 @@ internal sealed class CrashSweepTests
         Is.EqualTo(CrashStatus.Survived));
 
     [Test]
-    public void A_sweep_with_a_limit_finishes_some_disk_calls_before_it_begins_others()
+    public void A_sweep_with_a_limit_finishes_the_disk_calls_of_rotations_before_it_begins_others()
     {
         Sweep(ScenarioSetup.Usual, out var runs, maxOpen: 1);
 
-        Assert.That(runs[1..4].Select(run => run.Kills.Single().At), Is.All.EqualTo("a.go:f:os.Fine"));
+        Assert.That(runs[1..4].Select(run => run.Kills.Single().At), Is.All.EqualTo("a.go:f:os.Shared"));
+    }
+
+    [Test]
+    public void The_next_night_begins_with_a_disk_call_that_was_not_swept()
+    {
+        Sweep(ScenarioSetup.Usual, out var runs);
+        var sweep = new CrashSweep(new SweepPlans(ScenarioSetup.Usual), Table.DiskCalls, runs[..1])
+        {
+            MaxOpen = 1,
+            Swept = ImmutableDictionary<string, DateTimeOffset>.Empty.Add("a.go:f:os.Shared", DateTimeOffset.UnixEpoch),
+        };
+
+        var (name, plan) = sweep.PlanNext().Single();
+
+        Assert.That(Simulate(name, plan).Kills.Single().At, Is.EqualTo("a.go:f:os.Fine"));
     }
 
     [Test]

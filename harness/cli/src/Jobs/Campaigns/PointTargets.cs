@@ -20,7 +20,7 @@ internal sealed record PointTargets(PointTable Table)
 
     public SourceChange? Change { get; private init; }
 
-    /// <summary>The disk calls at which the crash sweep kills nodes, in order.</summary>
+    /// <summary>The disk calls at which the crash sweep kills nodes.</summary>
     public ImmutableArray<Point> DiskCalls { get; private init; } = [];
 
     /// <summary>The instrumentation points to delay when rerunning the plans that reached them.</summary>
@@ -106,11 +106,10 @@ internal sealed record PointTargets(PointTable Table)
     }
 
     /// <summary>
-    /// Selects nightly targets: the least recently tested disk calls first, and a daily rotation of points to delay.
+    /// Selects nightly targets: the disk calls with their last tests, and a daily rotation of points to delay.
     /// </summary>
     private PointTargets ForNight(CampaignOrder order, ImmutableArray<Point> calls, ImmutableArray<Fault> faults)
     {
-        var swept = ReadSwept(order);
         var day = (ulong)DateOnly.FromDateTime(DateTime.UtcNow).DayNumber;
         var first = ((day * (ulong)order.Shard.Count) + (ulong)order.Shard.Number) * DelayedRunsPerNight;
         var part = new CampaignPart
@@ -122,8 +121,8 @@ internal sealed record PointTargets(PointTable Table)
         var runs = new CampaignPlanner(order.Subjects[0], faults).Plan(part);
         return this with
         {
-            Swept = swept,
-            DiskCalls = [.. calls.OrderBy(call => swept.GetValueOrDefault(call.Site.Name))],
+            Swept = ReadSwept(order),
+            DiskCalls = calls,
             DelayedRuns =
                 [.. runs.Select(run => DelayPlans.AddDelays(run, DelayPlans.SelectPart(Table, run.Plan.Seed)))],
         };

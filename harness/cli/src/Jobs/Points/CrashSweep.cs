@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Points;
 /// followed by a power loss, a second kill during recovery, and kills under other triggers, where a shared helper may
 /// write a different file.
 /// </remarks>
-/// <param name="places">The disk calls to sweep, in order.</param>
+/// <param name="places">The disk calls to sweep.</param>
 /// <param name="finished">In the order in which they ended.</param>
 internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places, IReadOnlyList<SweepRun> finished)
 {
@@ -49,6 +49,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// </summary>
     public bool TriesEveryTrigger { get; init; }
 
+    /// <summary>When each disk call was last tested. The oldest go first, and among equals those of rotations.</summary>
+    public ImmutableDictionary<string, DateTimeOffset> Swept { get; init; } = [];
+
     /// <summary>The seed of the run that discovers disk calls, distinct for each shard.</summary>
     public ulong SurveySeed { get; init; } = 1;
 
@@ -63,7 +66,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     {
         if (_survey is null)
             return places.IsEmpty ? [] : [(SweepRun.Prefix + Survey, plans.CreateSurvey(SurveySeed))];
-        var attempts = places.Select(place => Assess(place).Select(state => state.Next).OfType<Attempt>().ToList())
+        var attempts = places.OrderBy(place => (Swept.GetValueOrDefault(place.Site.Name), -RateForRotation(place)))
+            .Select(place => Assess(place).Select(state => state.Next).OfType<Attempt>().ToList())
             .Where(open => open.Count > 0).Take(MaxOpen).SelectMany(open => open);
         var runs =
             from attempt in attempts
@@ -76,6 +80,18 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
             && plans.Triggers.Any(one => one.NeedsSstSnapshots) && places.Any(place => FindTriggers(place).IsEmpty);
         return needsSurvey ? runs.Append((SweepRun.Prefix + SstSurvey, plans.CreateSstSurvey(SurveySeed))) : runs;
     }
+
+    /// <summary>
+    /// Returns zero unless a kill at the disk call can hit a rotation. Otherwise returns how many activities execute
+    /// it, since a snapshot may have fallen into the survey's rotation by chance, while a start writes the keys too.
+    /// </summary>
+    private int RateForRotation(Point place) => FindTriggers(place) is var triggers
+        && triggers.Any(trigger => trigger.Rotation is not null) && !IsInEveryWrite(place.Site.Name)
+            ? triggers.Length
+            : 0;
+
+    private bool IsInEveryWrite(string call) =>
+        SweepPlans.FewWrites.All(label => _survey!.ListDiskCalls(label).Contains(call));
 
     private List<State> Assess(Point place)
     {
@@ -122,8 +138,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// </summary>
     private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
         other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)
-        && (other == CrashTrigger.FirstStart
-            || !SweepPlans.FewWrites.All(label => _survey!.ListDiskCalls(label).Contains(call)));
+        && (other == CrashTrigger.FirstStart || !IsInEveryWrite(call));
 
     private State Assess(Point place, KillAtPoint kill, CrashTrigger trigger, bool retries)
     {
