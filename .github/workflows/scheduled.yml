@@ -52,15 +52,15 @@ jobs:
       matrix:
         cores: [1, 2]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - run: make flaky ROUNDS=10 LOOPS="$CORES"
         env:
           CORES: ${{ matrix.cores }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: flaky-${{ matrix.cores }}
           path: artifacts/flaky
