@@ -62,7 +62,8 @@ internal sealed class MakefileTests
     /// <summary>Runs a target without its build, with a program that prints its arguments in place of the suite.</summary>
     private static async Task<string[]> ArgumentsAsync(string target, params string[] variables)
     {
-        var (code, output) = await Checkout.RunAsync("make", ["--old-file=build", target, @"JEPSEN=printf '%s\0'", .. variables]);
+        var (code, output) = await Checkout.RunAsync(
+            "make", ["--old-file=build", "--old-file=quick-build", target, @"JEPSEN=printf '%s\0'", .. variables]);
 
         Assert.That(code, Is.Zero, output);
         return output.Split('\0')[..^1];
