@@ -18,7 +18,7 @@ public sealed record RunSnapshot(TimeSpan Elapsed, RunStage Stage, string Phase,
     {
         _ when !Awaiting.IsEmpty => string.Join(" and ", Awaiting),
         RunStage.Starting => "the nodes to start",
-        RunStage.Running => Faults.IsEmpty ? "its next step" : $"the end of {string.Join(" and ", Faults)}",
+        RunStage.Running => Faults.IsEmpty ? "its plan or its clients to finish" : $"the end of {string.Join(" and ", Faults)}",
         RunStage.Healing or RunStage.Probing => "the cluster to recover",
         RunStage.FinalReads => "the final reads",
         RunStage.Stopping => "the capture of the disks",

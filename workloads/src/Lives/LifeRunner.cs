@@ -42,6 +42,22 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
             FindAwaited = () => $"the step \"{_running?.State.Life?.Step.Name ?? life.World}\"",
         }.RunAsync(end => TakeStepsAsync(life, isReplay, end), stop);
 
+    public async Task StopAsync(CancellationToken stop)
+    {
+        await Task.WhenAll((_running?.Nodes ?? []).Select(node => node.ResetAsync(stop)));
+
+        // Each Raft log takes 64 MB or more of the temporary folder, and every start restores its own copy.
+        foreach (var node in _running?.Cluster.Nodes.OfType<ProcessNode>() ?? [])
+            await node.RestoreAsync(new DiskImage(node.Id, "empty", []), stop);
+        _running = null;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var cluster in _clusters)
+            await cluster.DisposeAsync();
+    }
+
     private async Task<LifeOutcome> TakeStepsAsync(Life life, bool isReplay, CancellationToken stop)
     {
         var origin = await FindOriginAsync(life.World, stop);
@@ -61,22 +77,6 @@ internal sealed class LifeRunner(Func<int, int, CancellationToken, Task<ICluster
         }
 
         return await observer!.ObserveAsync();
-    }
-
-    public async Task StopAsync(CancellationToken stop)
-    {
-        await Task.WhenAll((_running?.Nodes ?? []).Select(node => node.ResetAsync(stop)));
-
-        // Each Raft log takes 64 MB or more of the temporary folder, and every start restores its own copy.
-        foreach (var node in _running?.Cluster.Nodes.OfType<ProcessNode>() ?? [])
-            await node.RestoreAsync(new DiskImage(node.Id, "empty", []), stop);
-        _running = null;
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var cluster in _clusters)
-            await cluster.DisposeAsync();
     }
 
     private async Task<DecodedDisk> CopyAsync(LifeContext step)

@@ -220,8 +220,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
         var trial = last.Trial;
 
-        // An unlisted exit fails even if no replay repeats it.
-        var replays = Judge.HasFailedNode(pair) && suspects.TrueForAll(one => one.Actual.Exit is not null) ? 1 : Replays;
+        // Replays of an exit are slow, and only a listed bug ends an unchanged node by chance.
+        var replays = suspects.TrueForAll(one =>
+            one.Actual.Exit is { } exit && DifferenceJudge.FindIssue(exit, Judge.Known) is null) ? 1 : Replays;
         for (var count = 1; count <= replays && suspects.Count > 0; count++)
         {
             Progress($"admin: replay {count} of {replays}; differences: {suspects.Count}");

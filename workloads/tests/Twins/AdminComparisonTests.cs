@@ -130,6 +130,18 @@ internal sealed class AdminComparisonTests
         return candidate.Clusters;
     }
 
+    [TestCase("bad bootstrap", ExpectedResult = 3)]
+    [TestCase("out of range", ExpectedResult = 6)]
+    public async Task<int> An_exit_is_announced_before_it_is_shrunk_and_sooner_if_it_is_unlisted(string error)
+    {
+        var (candidate, clusters) = (new KeyStore { HangsOn = "Keys.Rotate", Exit = NodeError.Of(error) }, 0);
+
+        var report = await CompareAsync(new(), candidate, sendsStarts: true, proven: _ => clusters = candidate.Clusters);
+
+        Assert.That(report.NotCompared, Has.One.EndsWith("for lack of time"));
+        return clusters;
+    }
+
     private static async Task<StoredAnswers> StoreAsync(KeyStore baseline)
     {
         var (path, stored) = (Path.GetTempFileName(), new StoredAnswers());
@@ -141,7 +153,8 @@ internal sealed class AdminComparisonTests
     }
 
     private static Task<TwinReport> CompareAsync(
-        KeyStore baseline, KeyStore candidate, StoredAnswers? stored = null, bool sendsStarts = false)
+        KeyStore baseline, KeyStore candidate, StoredAnswers? stored = null, bool sendsStarts = false,
+        Action<TwinDifference>? proven = null)
     {
         var (reader, time) = (new TableReader(), new FakeTimeProvider());
         reader.Add("table", Table);
@@ -149,7 +162,7 @@ internal sealed class AdminComparisonTests
         var comparison = new AdminComparison(pair, reader.Tables[0], time)
         {
             SendsStarts = sendsStarts,
-            Judge = new() { Known = [new("X-1", "link") { Signature = ["node-down: out of range"] }] },
+            Judge = new() { Known = [new("X-1", "link") { Signature = ["node-down: out of range"] }], Proven = proven },
             Logs = (baseline.Logs, candidate.Logs),
         };
         return comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);

@@ -17,7 +17,7 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     private const string AdminFlag = "adminInsecureNoAuth";
 
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(40), HaltTimeout = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50), HaltPoll = TimeSpan.FromSeconds(3);
 
     private readonly ClusterSteering _steering = new(bench.Cluster);
     private readonly Dictionary<string, string> _addresses = new(StringComparer.Ordinal);
@@ -100,6 +100,23 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
             node.State != NodeState.Running || await probe.HasLoggedHaltAsync(token);
     }
 
+    /// <summary>Takes rollout steps, but does not go on retrying them if the node halts.</summary>
+    private async Task RollOutAsync(Request step, INode node, CancellationToken stop)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var taking = bench.RollOutAsync(AdminRow.ListWords(step), end.Token);
+        while (await Task.WhenAny(taking, Task.Delay(HaltPoll, CancellationToken.None)) != taking)
+        {
+            if (_down.Contains(node) || !await HaltProbe.Create(node).HasLoggedHaltAsync(stop))
+                continue;
+            await end.CancelAsync();
+            await taking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw new ClusterException($"{node.Id} halted in the rollout");
+        }
+
+        await taking;
+    }
+
     private string Fill(string placeholder, Request request)
     {
         if (placeholder.Split(':') is ["address", var node])
@@ -124,7 +141,7 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
 
                 break;
             case AdminRow.Rollout:
-                await bench.RollOutAsync(AdminRow.ListWords(step), stop);
+                await RollOutAsync(step, node, stop);
                 break;
             case AdminRow.Lead:
                 await _steering.LeadAsync(node, step.Port.Group, stop);
