@@ -32,8 +32,9 @@ internal static class AvoidanceForecast
     /// heal, and the healing waits for that step, so such a fault must not be injected.
     /// </summary>
     /// <param name="taken">The number of the plan's rollout steps that have started.</param>
-    /// <param name="hasOpened">Whether the window has opened before. Only a repeat of its first step reopens it.</param>
-    public static bool OpensBeforeHealing(Plan plan, FaultBeginStep fault, AvoidedFault rule, int taken, bool hasOpened) =>
+    /// <param name="hasOpened">Whether the window was open before. Only a repeat of its first step reopens it.</param>
+    public static bool OpensBeforeHealing(
+        Plan plan, FaultBeginStep fault, AvoidedFault rule, int taken, bool hasOpened) =>
         ListStepsBefore(plan, step => (step as FaultEndStep)?.Fault == fault.Id).Skip(taken)
             .Any(position => hasOpened ? position == rule.First : position >= rule.First);
 

@@ -19,7 +19,8 @@ public sealed class DeadlineTests
 
         Assert.That(
             running.Exception?.InnerException,
-            Is.TypeOf<DeadlineException>().With.Message.EqualTo("the run was given up after 9 s, while waiting for n2"));
+            Is.TypeOf<DeadlineException>()
+                .With.Message.EqualTo("the run was given up after 9 s, while waiting for n2"));
 
         Task<int> Work(CancellationToken end)
         {

@@ -136,7 +136,8 @@ internal sealed class AdminComparisonTests
     {
         var (candidate, clusters) = (new KeyStore { HangsOn = "Keys.Rotate", Exit = NodeError.Of(error) }, 0);
 
-        var report = await CompareAsync(new(), candidate, sendsStarts: true, proven: _ => clusters = candidate.Clusters);
+        var report =
+            await CompareAsync(new(), candidate, sendsStarts: true, proven: _ => clusters = candidate.Clusters);
 
         Assert.That(report.NotCompared, Has.One.EndsWith("for lack of time"));
         return clusters;

@@ -70,7 +70,8 @@ internal sealed class RouteTests
             if (batch[0].Sequence.Route != Route.OwnKeys)
                 return ((ITwin)_store).SendTogetherAsync(batch, stop);
             Tries++;
-            var lost = Reply.CreateLost(batch[0].Sequence.Requests[0], "it takes no writes") with { LacksCluster = true };
+            var lost =
+                Reply.CreateLost(batch[0].Sequence.Requests[0], "it takes no writes") with { LacksCluster = true };
             return Task.FromResult<List<Reply>[]>([[lost], .. batch.Skip(1).Select(_ => new List<Reply>())]);
         }
     }

@@ -70,8 +70,9 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
 
         signals.OnSignal = _ => _output.WriteLine(SeriesText.Stopping);
         await _output.WriteLineAsync();
+        var rare = new RareFindings(faults, _output) { Accepts = acceptsRare };
         await using (Heartbeat.Start("repeating the plan", Console.Error, seconds: 30))
-            run = await new RareFindings(faults, _output) { Accepts = acceptsRare }.RepeatAsync(request, run, signals.Stop);
+            run = await rare.RepeatAsync(request, run, signals.Stop);
         var overview = new RunOverview(run.Verdict, policy.Decide(run.Verdict));
         await JobSummary.AppendAsync($"\n## After the repeats: {overview.Heading}\n", _output);
         await PrintAsync(run.Verdict.SeenOnce is { } seen ? RareViolation.Advise(seen, run.Folder.Root) : []);

@@ -49,7 +49,8 @@ internal sealed class CampaignStagesTests
         using var folder = new TestFolder();
         var order = CreateOrder(name) with { FailsFast = failsFast };
 
-        await RunAsync(order, folder, new Failing("answers", false), new Failing("runs", false), new Failing("cost", true));
+        await RunAsync(
+            order, folder, new Failing("answers", false), new Failing("runs", false), new Failing("cost", true));
 
         return string.Join(' ', SkippedStages.Read(folder.Path)?.Names ?? []);
     }
@@ -64,7 +65,8 @@ internal sealed class CampaignStagesTests
         Assert.That((context.HasFailed, context.Stop.IsCancellationRequested), Is.EqualTo((true, false)));
         Assert.That(
             CampaignPolicy.Objections(context.Runs.WithComparisons(context.Folder)).Select(one => one.Reason),
-            Has.One.EqualTo("the stage \"answers\" was given up after 0 s, while waiting for the end of \"cluster 3\""));
+            Has.One.EqualTo(
+                "the stage \"answers\" was given up after 0 s, while waiting for the end of \"cluster 3\""));
     }
 
     [Test]
@@ -102,7 +104,8 @@ internal sealed class CampaignStagesTests
         Store = "",
     };
 
-    private static async Task<StageContext> RunAsync(CampaignOrder order, TestFolder folder, params ICampaignStage[] stages)
+    private static async Task<StageContext> RunAsync(
+        CampaignOrder order, TestFolder folder, params ICampaignStage[] stages)
     {
         using var signals = new Signals(CancellationToken.None);
         using var journal = new Journal<CampaignEntry>(folder.At("runs.jsonl"));

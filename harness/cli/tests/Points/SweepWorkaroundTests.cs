@@ -77,7 +77,8 @@ internal sealed class SweepWorkaroundTests
             if (step is FaultEndStep end)
                 gate.Leave(end.Fault);
             if (step is FaultBeginStep begin
-                && await gate.EnterAsync(begin, () => Assert.Fail($"{step.Id} waits"), default) is { AvoidedBecause: null }
+                && await gate.EnterAsync(begin, () => Assert.Fail($"{step.Id} waits"), default)
+                    is { AvoidedBecause: null }
                 && begin.Fault is KillAtPoint kill)
                 admitted.Add(kill);
         }

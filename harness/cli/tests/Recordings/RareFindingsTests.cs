@@ -58,7 +58,7 @@ public sealed class RareFindingsTests : IDisposable
 
     [TestCase(false, Verdict.Invalid, "1. ")]
     [TestCase(true, Verdict.Valid, "Warning: ")]
-    public async Task A_violation_that_does_not_recur_passes_only_with_the_key(bool accepts, Verdict verdict, string top)
+    public async Task A_violation_seen_once_passes_only_with_the_key(bool accepts, Verdict verdict, string top)
     {
         await DecideAsync(Create(accepts, _clean, _clean), _wrong);
 

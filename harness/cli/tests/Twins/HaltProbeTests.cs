@@ -11,8 +11,8 @@ internal sealed class HaltProbeTests
     private static readonly string[] HalfDead =
     [
         "2027/01/03 13:34:22 ERROR etcd raft engine shutting down due to error node_id=n1 err=\"raftengine/etcd: "
-            + "FSM-requested apply halt: kv/fsm: apply bootstrap: applier: writer-registry uint16 collision at dek_id=1: "
-            + "encryption: FSM apply failed; halting apply\"",
+            + "FSM-requested apply halt: kv/fsm: apply bootstrap: applier: writer-registry uint16 collision at "
+            + "dek_id=1: encryption: FSM apply failed; halting apply\"",
         "raft2027/01/03 13:34:32 INFO: 8b37b07b558d4c0 is starting a new election at term 3",
     ];
 

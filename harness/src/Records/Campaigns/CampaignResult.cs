@@ -71,7 +71,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     public ImmutableArray<KnownIssue> Mended => [.. Campaign.KnownIssues.Where(MayBeFixed)];
 
     /// <summary>Whether every run ended in a suite error without a verdict.</summary>
-    public bool IsFailure => !Final.IsEmpty && Final.All(outcome => outcome is { Judgement: null, Entry.GivenUp: false });
+    public bool IsFailure =>
+        !Final.IsEmpty && Final.All(outcome => outcome is { Judgement: null, Entry.GivenUp: false });
 
     /// <summary>The distinct combinations of rollout phase, cluster event and faults that the runs reached.</summary>
     internal IEnumerable<Situation> Situations => Outcomes.SelectMany(outcome => outcome.Judgement?.Situations ?? []).Distinct();

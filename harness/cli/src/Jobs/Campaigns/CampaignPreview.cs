@@ -22,7 +22,8 @@ internal static class CampaignPreview
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan
             ? ""
-            : string.Create(CultureInfo.InvariantCulture, $"; the budget for runs is {order.Budget.TotalMinutes:0.#} min");
+            : string.Create(CultureInfo.InvariantCulture,
+                $"; the budget for runs is {order.Budget.TotalMinutes:0.#} min");
         var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
             : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"
             : $"{TextLayout.Count(order.Campaign.Runs.Length, "run")}{jobs}";

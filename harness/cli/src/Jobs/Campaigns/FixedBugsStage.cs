@@ -99,7 +99,8 @@ internal sealed class FixedBugsStage : ICampaignStage
             return await ShortageWatch.GuardAsync(trial.RunAsync, stop);
         }
         catch (Exception failure) when (stop.IsCancellationRequested
-            || failure is ClusterException or NodeFlagsException or PlanException or BadInputException or DeadlineException)
+            || failure is ClusterException or NodeFlagsException or PlanException or BadInputException
+                or DeadlineException)
         {
             return new(Verdict.Unknown, stop.IsCancellationRequested ? "it was stopped" : failure.Message);
         }

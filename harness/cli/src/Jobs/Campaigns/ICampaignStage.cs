@@ -11,7 +11,7 @@ internal interface ICampaignStage
     /// <summary>The stage's estimated duration; zero if it has work only after a finding.</summary>
     TimeSpan Duration => TimeSpan.Zero;
 
-    /// <summary>The time after which the stage is given up. Confirming a result may take as long as finding it.</summary>
+    /// <summary>The time after which the stage is given up. Confirming a result may double its time.</summary>
     TimeSpan Limit => (2 * Duration) + MaxOvertime;
 
     /// <summary>Whether a pull-request campaign skips this stage after a proven regression.</summary>

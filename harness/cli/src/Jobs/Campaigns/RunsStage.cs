@@ -15,7 +15,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
 
     public TimeSpan Duration => CampaignEstimate.EstimateRuns(order, []);
 
-    /// <summary>None without a budget. Each run has its own, and the last ones may still be checked and repeated.</summary>
+    /// <summary>Leaves time to check and repeat the last runs. Each run also has its own deadline.</summary>
     public TimeSpan Limit =>
         order.Budget == Timeout.InfiniteTimeSpan ? order.Budget : (2 * order.Budget) + ICampaignStage.MaxOvertime;
 

@@ -49,7 +49,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// </summary>
     public bool TriesEveryTrigger { get; init; }
 
-    /// <summary>When each disk call was last tested. The oldest go first, and among equals those of rotations.</summary>
+    /// <summary>When each disk call was last tested. The oldest go first, then those of rotations.</summary>
     public ImmutableDictionary<string, DateTimeOffset> Swept { get; init; } = [];
 
     /// <summary>The seed of the run that discovers disk calls, distinct for each shard.</summary>

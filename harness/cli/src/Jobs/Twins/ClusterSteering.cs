@@ -98,7 +98,8 @@ internal sealed class ClusterSteering(ICluster cluster)
     /// </summary>
     public async Task AwaitExitsAsync(CancellationToken stop)
     {
-        var areSettled = await Task.WhenAll(Running.Select(node => WaitAsync(() => IsSettledAsync(node), RestTimeout, stop)));
+        var areSettled =
+            await Task.WhenAll(Running.Select(node => WaitAsync(() => IsSettledAsync(node), RestTimeout, stop)));
         if (areSettled.Contains(false))
             await ExitWatcher.EndHaltedAsync(Running, stop);
 

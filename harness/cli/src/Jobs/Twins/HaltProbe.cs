@@ -43,7 +43,7 @@ internal sealed class HaltProbe(
     /// <summary>Checks, without waiting, whether the node has shut down a group and logged why.</summary>
     public async Task<bool> HasLoggedHaltAsync(CancellationToken stop) => await LookAsync(stop) is { IsLogged: true };
 
-    /// <summary>Returns why the node has stopped, or null as soon as it makes progress or has nothing to apply.</summary>
+    /// <summary>Returns why the node has stopped, or null once it makes progress or has nothing to apply.</summary>
     public async Task<NodeError?> FindHaltAsync(CancellationToken stop)
     {
         var first = await LookAsync(stop);
@@ -65,10 +65,10 @@ internal sealed class HaltProbe(
             try
             {
                 var status = await askStatus(group, stop);
+                var due = group + 1 == Committed.Group && status.LeaderId.Length > 0 ? Committed.Index : 0;
                 if (status.State == RaftAdminState.Shutdown)
                     found = await ReadHaltAsync() ?? new($"a Raft group has shut down (group {group + 1})");
-                else if (status.AppliedIndex < status.CommitIndex
-                    || (group + 1 == Committed.Group && status.LeaderId.Length > 0 && status.AppliedIndex < Committed.Index))
+                else if (status.AppliedIndex < Math.Max(status.CommitIndex, due))
                     found = new($"it no longer applies its log (group {group + 1}, entry {status.AppliedIndex + 1})");
             }
             catch (GrpcException error) when (error.Status == GrpcStatus.DeadlineExceeded)

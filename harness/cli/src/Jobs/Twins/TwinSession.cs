@@ -27,7 +27,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             ? "Running the lives of an encrypted node"
             : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
         await output.WriteLineAsync($"{subject} for about "
-            + $"{(int)request.ExpectedDuration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
+            + $"{(int)request.ExpectedDuration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, "
+            + $"seed {request.Seed}");
         TableReader.AddExtendedSections(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));

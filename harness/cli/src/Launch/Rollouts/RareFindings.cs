@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -26,7 +25,7 @@ internal sealed class RareFindings(ImmutableArray<Fault> faults, TextWriter outp
     public Func<RolloutRequest, CancellationToken, Task<JudgedRun>> Launch { get; init; } =
         (request, stop) => new RunLauncher(faults).RunAsync(request, RunPurpose.Trial, stop);
 
-    /// <summary>Returns the run with its final verdict. A repeat that fails or is stopped leaves it unchanged.</summary>
+    /// <summary>Returns the run with its final verdict. A repeat without a result leaves it unchanged.</summary>
     public async Task<JudgedRun> RepeatAsync(RolloutRequest request, JudgedRun run, CancellationToken stop)
     {
         if (RareViolation.Find(run.Verdict) is not { } rare || !IsFirst(rare))
