@@ -23,8 +23,8 @@ internal sealed class LifeEvidenceTests
         evidence.AddLog("n1", spellings.Select(text => $"{Line} key={text}"));
 
         Assert.That(evidence.Lines, Has.Length.EqualTo(spellings.Length).And.All.EndsWith("(hidden)"));
-        foreach (var line in evidence.Lines)
-            Assert.That($"log of n1: {Line} key=", Does.StartWith(line[..^"(hidden)".Length]));
+        foreach (var shown in evidence.Lines.Select(line => line[..^"(hidden)".Length]))
+            Assert.That(shown, Is.EqualTo($"log of n1: {Line} key="[..shown.Length]));
     }
 
     [Test]
