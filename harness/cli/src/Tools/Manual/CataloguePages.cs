@@ -49,6 +49,8 @@ internal static class CataloguePages
         `elastickv-jepsen defects`, runs that defect in its scenario. `D-nn` and `H-nn` are explained in the
         [specification](encryption.md#14-defects-and-hazards).
 
+        A scenario has three nodes and the workload `registers`, unless its entry names others.
+
         ## Expected in every scenario
 
         | expectation | checkers |
@@ -104,6 +106,8 @@ internal static class CataloguePages
     private static string FormatScenario(Scenario scenario)
     {
         var settings = scenario.PlanOf(seed: 0, ScenarioSetup.Usual).Settings;
+        var nodes = settings.Nodes == 3 ? "" : $"Nodes: {settings.Nodes}. ";
+        var workloads = settings.Workload == "registers" ? "" : $"Workloads: {Code(settings.Workload.Split(','))}. ";
         string[] lines =
         [
             $"## {scenario.Name}",
@@ -111,8 +115,7 @@ internal static class CataloguePages
             scenario.Summary,
             "",
             .. scenario.Expects.Select(expected => $"- Expects: {expected.Text} ({Code(expected.Checkers)})"),
-            $"- Nodes: {settings.Nodes}. Workloads: {Code(settings.Workload.Split(','))}. "
-                + $"Faults: {(settings.Faults.IsEmpty ? "none" : Code(settings.Faults))}.",
+            $"- {nodes}{workloads}Faults: {(settings.Faults.IsEmpty ? "none" : Code(settings.Faults))}.",
             .. scenario.Ids.IsEmpty ? [] : (string[])[$"- Can show: {string.Join(", ", scenario.Ids)}."],
             .. scenario.NeedsEncryption ? [] : (string[])["- Also runs with `--no-encryption`."],
         ];
