@@ -181,6 +181,18 @@ internal sealed class LifeComparisonTests
             new LifeOutcome().Add(LifeOutcome.Status, status)));
     }
 
+    [TestCase("pair, restart without enabled, bootstrap", ExpectedResult = true)]
+    [TestCase("pair, bootstrap, restart without enabled", ExpectedResult = false)]
+    public bool A_fix_of_U_55_may_spare_an_incapable_member_its_halt(string life)
+    {
+        var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-55")] };
+
+        return bugs.IsOutcomeOfFix(new(
+            Life.Parse(life),
+            new LifeOutcome().Add(LifeOutcome.Status, "exits: KEK not configured on this node"),
+            new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs)));
+    }
+
     [TestCase(false, false, ExpectedResult = Verdict.Valid)]
     [TestCase(false, true, ExpectedResult = Verdict.Invalid)]
     [TestCase(true, true, ExpectedResult = Verdict.Valid)]
