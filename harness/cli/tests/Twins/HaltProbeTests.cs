@@ -51,7 +51,7 @@ internal sealed class HaltProbeTests
             _ => Task.FromResult<IReadOnlyList<string>>(log))
         {
             Pause = TimeSpan.Zero,
-            Committed = (2, 20),
+            Due = (2, 20),
         };
         return (await probe.FindHaltAsync(CancellationToken.None))?.Signature;
     }

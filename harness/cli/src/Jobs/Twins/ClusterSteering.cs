@@ -6,12 +6,16 @@ namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 /// <summary>Places leaders and waits for replication, so that replies do not depend on timing.</summary>
 internal sealed class ClusterSteering(ICluster cluster)
 {
+    /// <summary>How many waits in a row may time out for one group while all nodes run.</summary>
+    private const int MaxTimeouts = 8;
+
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20), CallTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(40), RestTimeout = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ClusterControl _control = new(cluster, TimeProvider.System);
     private readonly Lock _catching = new();
+    private readonly int[] _timeouts = new int[cluster.Groups];
     private Task _current = Task.CompletedTask;
     private Task? _next;
 
@@ -39,14 +43,22 @@ internal sealed class ClusterSteering(ICluster cluster)
     }
 
     /// <summary>Waits, up to a timeout, until each running member has a leader and has applied its log.</summary>
+    /// <exception cref="ClusterException">A group keeps timing out.</exception>
     public async Task ReplicateAsync(CancellationToken stop)
     {
         foreach (var group in Enumerable.Range(1, cluster.Groups))
         {
             var control = _control.ForGroup(group);
             var (goal, awaited) = ((LogPosition?)null, Running);
-            if (!await WaitAsync(IsReplicatedAsync, RestTimeout, stop))
-                await ExitWatcher.EndHaltedAsync(awaited, stop, (group, goal?.Committed ?? 0));
+            var isLate = !await WaitAsync(IsReplicatedAsync, RestTimeout, stop);
+
+            // Until a node has been down, nothing keeps a leader from committing its whole log.
+            var due = cluster.Nodes.All(node => node.LastExit is null) ? goal?.Logged : goal?.Committed;
+            if (isLate)
+                await ExitWatcher.EndHaltedAsync(awaited, stop, (group, due ?? 0));
+            _timeouts[group - 1] = isLate && Running.Count() == cluster.Nodes.Count ? _timeouts[group - 1] + 1 : 0;
+            if (_timeouts[group - 1] >= MaxTimeouts)
+                throw new ClusterException($"group {group} no longer replicates its log");
 
             async Task<bool> IsReplicatedAsync()
             {

@@ -64,12 +64,12 @@ internal static class ExitWatcher
     }
 
     /// <summary>Kills the nodes that live but have halted. Each then counts as having exited by itself.</summary>
-    /// <param name="committed">See <see cref="HaltProbe.Committed"/>.</param>
+    /// <param name="due">See <see cref="HaltProbe.Due"/>.</param>
     public static async Task EndHaltedAsync(
-        IEnumerable<INode> running, CancellationToken stop, (int Group, ulong Index) committed = default)
+        IEnumerable<INode> running, CancellationToken stop, (int Group, ulong Index) due = default)
     {
         var found = await Task.WhenAll(running.Select(
-            async node => (Node: node, Halt: await HaltProbe.Create(node, committed).FindHaltAsync(stop))));
+            async node => (Node: node, Halt: await HaltProbe.Create(node, due).FindHaltAsync(stop))));
         foreach (var (node, halt) in found.Where(one => one.Halt is not null))
         {
             await node.KillAsync(stop);

@@ -26,18 +26,18 @@ internal sealed class HaltProbe(
     public TimeSpan Pause { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// An entry that the leader of a group, counted from 1, has committed. A follower whose Raft loop hangs goes on
-    /// reporting its last status, in which it had applied all that it knew of.
+    /// An entry that each member of a group, counted from 1, should have applied. A node whose Raft loop hangs goes
+    /// on reporting its last status, in which it had applied all that it knew of.
     /// </summary>
-    public (int Group, ulong Index) Committed { get; init; }
+    public (int Group, ulong Index) Due { get; init; }
 
-    public static HaltProbe Create(INode node, (int Group, ulong Index) committed = default) => new(
+    public static HaltProbe Create(INode node, (int Group, ulong Index) due = default) => new(
         node.GroupAdmins.Count,
         (group, stop) => new RaftAdmin(node.GroupAdmins[group]).StatusAsync(CallTimeout, stop),
         stop => node.ReadLogTailAsync(LogLines, stop))
     {
         // A leader may take long to reach a node again after its restart.
-        Committed = node.LastExit is null ? committed : default,
+        Due = node.LastExit is null ? due : default,
     };
 
     /// <summary>Checks, without waiting, whether the node has shut down a group and logged why.</summary>
@@ -65,7 +65,7 @@ internal sealed class HaltProbe(
             try
             {
                 var status = await askStatus(group, stop);
-                var due = group + 1 == Committed.Group && status.LeaderId.Length > 0 ? Committed.Index : 0;
+                var due = group + 1 == Due.Group && status.LeaderId.Length > 0 ? Due.Index : 0;
                 if (status.State == RaftAdminState.Shutdown)
                     found = await ReadHaltAsync() ?? new($"a Raft group has shut down (group {group + 1})");
                 else if (status.AppliedIndex < Math.Max(status.CommitIndex, due))
