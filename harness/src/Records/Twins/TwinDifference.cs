@@ -69,6 +69,26 @@ internal sealed record TwinDifference(
     /// <summary>The candidate's failed requests and last log lines, without keys.</summary>
     public ImmutableArray<string> Evidence { get; init; } = [];
 
+    /// <summary>A folder with the nodes' logs and disks, relative to the folder of <c>twins.json</c>.</summary>
+    public string? EvidenceFolder { get; init; }
+
+    /// <summary>What should have happened, as a sentence. It is shown instead of <see cref="Baseline"/>.</summary>
+    public string? Expected { get; init; }
+
+    /// <summary>What happened, as a sentence. It is shown instead of <see cref="Candidate"/>.</summary>
+    public string? Actual { get; init; }
+
+    /// <summary>The steps of a life in order, with the state of each build after each step.</summary>
+    [JsonIgnore]
+    public ImmutableArray<LifeFrame> Frames { get; init; } = [];
+
+    [JsonInclude, JsonPropertyName("frames")]
+    private ImmutableArray<LifeFrame>? StoredFrames
+    {
+        get => Frames.IsEmpty ? null : Frames;
+        init => Frames = value ?? [];
+    }
+
     /// <summary>Trims two long responses to the region where they first differ.</summary>
     public static (string One, string Other) Excerpt(string one, string other)
     {
