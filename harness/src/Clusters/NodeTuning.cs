@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -38,6 +39,12 @@ public sealed record NodeTuning
 
     /// <summary>The nodes' <c>--kekUri</c>; null for a KEK file.</summary>
     public string? KekUri { get; init; }
+
+    /// <summary>The key service that <see cref="Drivers"/> starts for the cluster; null for a KEK file.</summary>
+    internal KeyServiceKind? KekService { get; init; }
+
+    /// <summary>The seed that decides the bytes of both KEK files; null for random ones.</summary>
+    internal ulong? KekSeed { get; init; }
 
     /// <summary>The <see cref="AdminTool"/> that the user named; null to look for one.</summary>
     internal string? AdminBinary { get; init; }

@@ -108,6 +108,9 @@ public sealed record PlanSettings
     /// <summary>The key service that holds the KEK; null for a KEK file.</summary>
     public KeyServiceKind? KekService { get; init; }
 
+    /// <inheritdoc cref="NodeTuning.KekSeed"/>
+    internal ulong? KekSeed { get; init; }
+
     /// <summary>Whether the nodes begin on the previous build, and are upgraded during the run.</summary>
     public bool Upgrades { get; init; }
 
@@ -138,6 +141,8 @@ public sealed record PlanSettings
         ElectionTimeout = ElectionTimeout,
         Unencrypted = Unencrypted,
         Groups = GroupCount,
+        KekService = KekService,
+        KekSeed = KekSeed,
         AdminBinary = AdminBinary,
         Optional = [.. NodeSettings.Select(row => new NodeOptions(row.Nodes, row.Args, row.Env))],
         Files = ImmutableSortedDictionary<string, string>.Empty.SetItems(NodeSettings.SelectMany(row => row.Files)),

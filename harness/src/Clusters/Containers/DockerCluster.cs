@@ -148,7 +148,7 @@ public sealed class DockerCluster : ICluster
         TimeProvider time, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(options.RunDirectory);
-        var keks = options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"));
+        var keks = options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"), options.Tuning.KekSeed);
         options.Say($"creating {options.NodeCount} nodes from {options.Image} on the Docker Engine at {engine.Address}, with a network, volumes and a toolbox for each node");
         var probe = image.ProbeAsync(cancellationToken);
         // Only a defect makes the containers depend on the probe before their command lines are needed.

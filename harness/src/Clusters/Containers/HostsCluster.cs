@@ -49,7 +49,7 @@ public sealed class HostsCluster : ICluster
         var hosts = await Task.WhenAll(engines.Select(engine => HostAsync(engine.Key, engine.Value, cancellationToken)));
         ImmutableArray<(string, IPAddress)> members = [.. engines.Keys.Zip(hosts)];
         Directory.CreateDirectory(options.RunDirectory);
-        var keks = KekPair.Create(Path.Combine(options.RunDirectory, "kek"));
+        var keks = KekPair.Create(Path.Combine(options.RunDirectory, "kek"), options.Tuning.KekSeed);
         var making = engines.Zip(hosts, (engine, host) => DockerCluster.CreateAsync(
             options with { Engine = engine.Value, NodeCount = 1, Keks = keks, OnlyNode = new NodePlace(engine.Key, host, members) }, time, cancellationToken)).ToList();
         try

@@ -60,6 +60,8 @@ public sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, 
             await cluster.DisposeAsync();
     }
 
+    internal Task<byte[]?> UnwrapAsync(ReadOnlyMemory<byte> wrapped) => _client.UnwrapAsync(wrapped);
+
     private void SaveKeys(IEnumerable<KeyValuePair<string, byte[]>> keys)
     {
         lock (_lock)

@@ -7,9 +7,10 @@ namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 public static class KekFile
 {
     /// <summary>Makes the file with fresh random bytes and returns them. Fails if it is already there.</summary>
-    public static byte[] Create(string path)
+    public static byte[] Create(string path) => Write(path, RandomNumberGenerator.GetBytes(KeyWrap.KeySize));
+
+    internal static byte[] Write(string path, byte[] kek)
     {
-        var kek = RandomNumberGenerator.GetBytes(KeyWrap.KeySize);
         using var file = new FileStream(path, new FileStreamOptions
         {
             Mode = FileMode.CreateNew,

@@ -159,7 +159,7 @@ public sealed class ProcessCluster : ICluster
             Points = points,
         };
         var kekFile = Path.GetFullPath(Path.Combine(_options.RunDirectory, "kek"));
-        (Kek, NextKek) = KekPair.Create(kekFile);
+        (Kek, NextKek) = KekPair.Create(kekFile, _options.Tuning.KekSeed);
         var nextKekFile = Abilities.ReplacesKek ? $"{kekFile}-next" : null;
         foreach (var (name, text) in _options.Tuning.Files)
         {

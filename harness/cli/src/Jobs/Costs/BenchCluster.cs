@@ -68,8 +68,8 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
     {
         Directory.CreateDirectory(folder);
         return node.Driver == RunSubject.DockerDriver
-            ? await DockerCluster.CreateAsync(Containers(), TimeProvider.System, cancellationToken)
-            : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);
+            ? await Drivers.CreateAsync(Containers(), cancellationToken)
+            : await Drivers.CreateAsync(Processes(), cancellationToken);
 
         ProcessClusterOptions Processes() => new()
         {

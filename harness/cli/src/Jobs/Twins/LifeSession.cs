@@ -23,7 +23,8 @@ internal static class LifeSession
         (nodes, groups, stop) => BenchCluster.CreateAsync(
             build,
             nodes,
-            LifeRunner.Tune(settings.Tuning, groups),
+            // Lives wrap and unwrap their keys with the KEK files.
+            LifeRunner.Tune(settings.Tuning with { KekService = null }, groups),
             settings.Defect,
             Path.Combine(folder, $"{nodes}-{groups}"),
             stop),

@@ -101,7 +101,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// The candidate's settings: one Raft group, as the Raft envelope requires, and rare snapshots to save time.
     /// </summary>
     public PlanSettings Settings =>
-        Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null };
+        Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null, KekSeed = Seed };
 
     /// <summary>
     /// The baseline's settings. Without a base build, encryption is off. With one, any planted defect is removed,

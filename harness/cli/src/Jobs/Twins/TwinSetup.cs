@@ -61,6 +61,7 @@ internal static class TwinSetup
             Subjects.SuiteVersion,
             build.Driver,
             settings.Tuning,
+            settings.KekService,
             Settings = settings.NodeSettings.Concat(settings.UserSettings),
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
                 .Where(name => name.StartsWith("ELASTICKV_", StringComparison.Ordinal))

@@ -1,8 +1,6 @@
-using System.Net;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
-using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -21,54 +19,20 @@ internal static class ClusterFactory
         {
             if (request.Driver.Driver == Driver.Process)
                 MachineCheck.With(MachineResources.StoreDisk(request.Store)).Require(request.Plan.Settings.Nodes);
-            return request.Plan.Settings.KekService is { } kind
-                ? await CreateWithServiceAsync(kind, request, folder, say, stop)
-                : await CreateAsync(request, service: null, folder, say, stop);
+            if (request.Plan.Settings.KekService is { } kind)
+                say($"starting the key service ({NodeSetupOptions.NameOf(kind)})");
+            if (request.Engines.Count > 0)
+                return await HostsCluster.CreateAsync(
+                    Containers(request, folder, say), request.Engines, TimeProvider.System, stop);
+            return request.Driver.Driver == Driver.Docker
+                ? await Drivers.CreateAsync(Containers(request, folder, say), stop)
+                : await Drivers.CreateAsync(Processes(request, folder), stop);
         }
         catch (Exception exception) when (exception is ClusterException or EngineException or OperationCanceledException)
         {
             RunStore.Discard(folder);
             throw;
         }
-    }
-
-    private static async Task<ICluster> CreateWithServiceAsync(
-        KeyServiceKind kind, RolloutRequest request, RunFolder folder, Action<string> say, CancellationToken stop)
-    {
-        say($"starting the key service ({NodeSetupOptions.NameOf(kind)})");
-        var service = await KeyServiceHost.StartAsync(kind, stop);
-        try
-        {
-            service.SaveToken(folder.Root);
-            return new KeyServiceCluster(await CreateAsync(request, service, folder, say, stop), service, folder.Root);
-        }
-        catch
-        {
-            await service.DisposeAsync();
-            throw;
-        }
-    }
-
-    private static async Task<ICluster> CreateAsync(
-        RolloutRequest request, KeyServiceHost? service, RunFolder folder, Action<string> say, CancellationToken stop)
-    {
-        var tuning = request.Plan.Settings.Tuning with { KekUri = service?.KekUri };
-        if (request.Engines.Count > 0)
-            return await HostsCluster.CreateAsync(
-                Containers(request, folder, say), request.Engines, TimeProvider.System, stop);
-        if (request.Driver.Driver == Driver.Docker)
-        {
-            var containers = Containers(request, folder, say) with
-            {
-                Tuning = tuning,
-                OpenService = service is null ? null : service.OpenGateAsync,
-            };
-            return await DockerCluster.CreateAsync(containers, TimeProvider.System, stop);
-        }
-
-        var variables = service is null ? [] : await service.OpenGateAsync(IPAddress.Loopback);
-        return await ProcessCluster.CreateAsync(
-            Processes(request, folder) with { Tuning = tuning, Environment = variables }, TimeProvider.System, stop);
     }
 
     private static ProcessClusterOptions Processes(RolloutRequest request, RunFolder folder) => new()
