@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Cli.Tests.Series;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
@@ -28,6 +30,27 @@ internal sealed class RealCampaignTests
         Assert.That(result.Outcomes.Where(run => BaseStage.NeedsBase(run, result)), Is.Empty);
         Assert.That(visible, Does.StartWith("## Did this change break anything? No regression"));
         Assert.That(visible.Split().Count(word => word.Length > 0), Is.AtMost(150));
+    }
+
+    [Test]
+    public async Task Accepted_bugs_are_looked_for_in_the_base_with_three_quick_plans_and_its_stored_runs()
+    {
+        using var folder = new TestFolder();
+        var result = CampaignMerge.Read([await UnpackAsync("pull-request-19a4c090", folder)], FaultCatalogue.All);
+        var passing = BaseStage.SelectAttempts(result);
+
+        var first = AcceptedBugs.Choose(passing, _ => [], [], jobs: 1);
+        var lacking = AcceptedBugs.Choose(passing, _ => [Samples.Clean], [], jobs: 1);
+        var sharing = AcceptedBugs.Choose(passing, _ => [], passing.Select(run => Read(run.Attempt)), jobs: 1);
+
+        Assert.That(
+            first.Chosen.Select(plan => plan.Key.Split(' ')[0]),
+            Is.EqualTo(["duplicate-forward", "redis-structures", "dense-aws"]));
+        Assert.That(first.Left, Does.Contain("U-43").And.Not.Contain("U-03"));
+        Assert.That(lacking.Chosen.SelectMany(bugs => bugs), Has.One.StartsWith("U-43").And.None.StartsWith("U-39"));
+        Assert.That((lacking.Left.Count, sharing.Chosen.Count, sharing.Left.Count), Is.EqualTo((0, 0, 0)));
+
+        static RunSample Read(CampaignOutcome run) => RunSample.Of(run.Judgement!, [], run.Policy);
     }
 
     [Test]

@@ -27,6 +27,9 @@ internal sealed class BaseResults(string key)
         return results.TryDequeue(out var result) ? result : null;
     }
 
+    /// <summary>Returns all cached results for the request, without using them up.</summary>
+    public List<RunSample> ReadAll(RolloutRequest request) => [.. Read(PathOf(request))];
+
     /// <summary>Returns the most recent cached results of other plans with the same configuration.</summary>
     public List<RunSample> ReadOthers(IReadOnlyCollection<RolloutRequest> requests) =>
     [

@@ -16,8 +16,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Reruns plans with violations on the base and candidate builds. Outside pull requests this includes known issues,
-/// which the base may have fixed.
+/// Reruns plans with violations on the base and candidate builds. This includes known issues, which the base may have
+/// fixed, but a pull request compares only those that <see cref="AcceptedBugs"/> chooses.
 /// </summary>
 internal sealed class BaseStage(CampaignOrder order, BaseBuild against, ImmutableArray<Fault> faults) : ICampaignStage
 {
@@ -32,8 +32,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
     public async Task RunAsync(StageContext context)
     {
         var (result, folder, output, signals) = (context.Runs, context.Folder, context.Output, context.Signals);
-        var shown = SelectAttempts(result)
-            .RemoveAll(one => order.Kind.IsAboutChange && !NeedsBase(one.Attempt, result));
+        var shown = SelectAttempts(result);
         var done = await ReadDecidedAsync(folder, signals.Abandon);
         context.HasFailed |= done.Values.Any(comparison => comparison.Verdict == Verdict.Invalid);
 
@@ -41,7 +40,6 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         done = done.RemoveRange(
             shown.Where(one => ComparisonFile.Read(new RunFolder(one.Attempt.Entry.Folder!)) is null)
                 .Select(one => one.Id));
-        var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
         if (against.Node.Node == order.Subjects[0].Node.Node)
         {
@@ -55,14 +53,18 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             }
         }
 
+        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
+        var passing = shown.RemoveAll(one => !order.Kind.IsAboutChange || NeedsBase(one.Attempt, result));
+        var bugs = await ChooseBugsAsync(passing, jobs, context);
+        shown = shown.RemoveAll(one => passing.Contains(one) && !bugs.Contains(one.Id));
+        var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         if (open.IsEmpty)
             return;
 
         var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
-        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
         using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = jobs };
         await output.WriteLineAsync();
-        var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
+        var plans = open.Select(one => Begin(group, one.Id, one.Attempt, [.. bugs[one.Id]])).ToList();
         await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))
         {
             done = done.Add(id, comparison);
@@ -98,11 +100,39 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
     private static IEnumerable<string> ListCauses(CampaignOutcome attempt) =>
         (attempt.Judgement?.Causes ?? []).Select(cause => cause.Known ?? CauseIdentity.Of(cause).Name);
 
-    private PlanComparison Begin(ComparisonGroup group, string id, CampaignOutcome outcome)
+    private async Task<ILookup<string, string>> ChooseBugsAsync(
+        ImmutableArray<(string Id, CampaignOutcome Attempt)> passing, int jobs, StageContext context)
+    {
+        BaseResults? stored = null;
+        try
+        {
+            if (!passing.IsEmpty)
+                stored = new BaseResults(await BuildKey.FindAsync(against, engine: null, context.Signals.Abandon));
+        }
+        catch (Exception e) when (e is EngineException or ClusterException or IOException)
+        {
+            // The comparison meets the same problem.
+        }
+
+        var others = stored?.ReadOthers([.. passing.Select(one => CreateRequest(one.Attempt))]);
+        var (chosen, left) =
+            AcceptedBugs.Choose(passing, run => stored?.ReadAll(CreateRequest(run)) ?? [], others ?? [], jobs);
+        if (left.Count > 0)
+        {
+            await context.Output.WriteLineAsync(PrintableText.Of(
+                $"accepted bugs that are not looked for in the base, to save time: {string.Join(", ", left)}"));
+        }
+
+        return chosen;
+
+        RolloutRequest CreateRequest(CampaignOutcome run) => against.Repeat(order.CreateRequest(run.Run));
+    }
+
+    private PlanComparison Begin(ComparisonGroup group, string id, CampaignOutcome outcome, string[] bugs)
     {
         var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
-        var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
-        runs.IsTestedElsewhere = id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
+        var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds, onlyBugs: bugs);
+        runs.IsTestedElsewhere = bugs.Length > 0 || id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
         return new PlanComparison(first, runs, [order.CreateRequest(outcome.Run)], outcome.Policy, id);
     }
 

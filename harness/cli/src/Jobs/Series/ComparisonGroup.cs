@@ -32,9 +32,11 @@ internal sealed class ComparisonGroup(int shares)
     /// <param name="seconds">How long a run of the plan takes.</param>
     /// <param name="repeat">How many runs the user asked for.</param>
     /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
-    public PairedRuns Begin(RunSample first, double seconds = 1, int repeat = 1, SoughtCause? fix = null)
+    /// <param name="onlyBugs">See <see cref="PairedRuns.OnlyBugs"/>.</param>
+    public PairedRuns Begin(
+        RunSample first, double seconds = 1, int repeat = 1, SoughtCause? fix = null, string[]? onlyBugs = null)
     {
-        var runs = new PairedRuns(this, repeat, fix) { Seconds = seconds };
+        var runs = new PairedRuns(this, repeat, fix) { Seconds = seconds, OnlyBugs = onlyBugs ?? [] };
         _plans.Add(runs);
         runs.Add(first, isBase: false);
         return runs;

@@ -66,6 +66,12 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>The duration of the first run.</summary>
     public double Seconds { get; init; }
 
+    /// <summary>
+    /// For a run that passes by itself, the accepted bugs to compare; empty to compare all. They stay accepted if the
+    /// base makes no run.
+    /// </summary>
+    public IReadOnlyCollection<string> OnlyBugs { get; init; } = [];
+
     /// <summary>An external program used with both builds, which the tested change may have modified.</summary>
     public string? SharedProgram { get; set; }
 
@@ -130,7 +136,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         }
 
         // Extra runs would keep turning up rare known issues.
-        var asked = run.Symptoms.Where(one => !one.IsAccepted || (_candidate.Count < repeat && !one.IsConsequence));
+        var asked = run.Symptoms.Where(one => !one.IsAccepted
+            || (_candidate.Count < repeat && !one.IsConsequence
+                && (OnlyBugs.Count == 0 || OnlyBugs.Contains(one.Known, StringComparer.Ordinal))));
         foreach (var symptom in asked.Where(one => fix?.Matches(one) != true))
         {
             var cause = SoughtCause.Of(symptom);
@@ -225,7 +233,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             return answer with { Status = CauseStatus.SharedElsewhere, Base = rate };
         }
 
-        return (question.Seen.IsAccepted && isRare)
+        var isUnasked = OnlyBugs.Count > 0 && _base.Count == 0 && Interruption is not null;
+        return (question.Seen.IsAccepted && (isRare || isUnasked))
             || (IsListed(question) && (IsOutOfReach(question) || IsStrayEffect(question, [.. otherRuns, .. _base])))
             ? answer with { Status = CauseStatus.Accepted }
             : answer;
