@@ -119,7 +119,13 @@ internal static class CoverageKinds
     public static readonly FindingKind ActionFailed = new("action-failed")
     {
         Lack = Lack.DidNotHappen,
-        Advice = "Correct the step or raise its \"timeout\". If a fault may make it fail, add \"may-fail\": true.",
+        Advice = "Correct the step. If a fault may make it fail, add \"may-fail\": true.",
+    };
+
+    public static readonly FindingKind ActionTimedOut = new("action-timed-out")
+    {
+        Lack = Lack.DidNotHappen,
+        Advice = "Correct the step or raise its \"timeout\".",
     };
 
     public static readonly FindingKind ProbeNotReached = new("probe-not-reached") { Lack = Lack.DidNotHappen };

@@ -10,7 +10,7 @@ internal static class LoadEffects
     [
         // Time-outs.
         RunKinds.Starved, RunKinds.UnexplainedRequests, CoverageKinds.SuiteStalled, CoverageKinds.WaitExpired,
-        CoverageKinds.PlanStuck, CoverageKinds.StepNotDone, CoverageKinds.SetupFailed, CoverageKinds.ActionFailed,
+        CoverageKinds.PlanStuck, CoverageKinds.StepNotDone, CoverageKinds.SetupFailed, CoverageKinds.ActionTimedOut,
         CoverageKinds.NotRestored, CoverageKinds.NotHealed, CoverageKinds.NotCaughtUp, CoverageKinds.NotRead,
         CoverageKinds.NoFinalReads, EvidenceKinds.NotAtRest, EvidenceKinds.RegistryLate, EvidenceKinds.NotCaptured,
         HistoryKinds.NotDrained,

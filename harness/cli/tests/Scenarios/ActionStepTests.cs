@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
@@ -123,7 +124,10 @@ internal sealed class ActionStepTests : IDisposable
             verdict.Causes.Where(cause => !cause.First.IsDoubt)
                 .Select(cause => (cause.Signature, cause.Nodes.Single())),
             Is.EqualTo([("cleartext: export", "clear")]));
-        Assert.That(doubts.Select(doubt => doubt.Subject), Is.EqualTo(["missing", "slow"]), run.Output);
+        Assert.That(
+            doubts.Select(doubt => (doubt.Subject, MayBeRetried: LoadEffects.Explain(doubt))),
+            Is.EqualTo([("missing", false), ("slow", true)]),
+            run.Output);
         Assert.That(run.Output, Does.Match("Replay: .* --allow-program .*export.sh"));
     }
 

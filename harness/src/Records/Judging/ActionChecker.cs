@@ -26,7 +26,10 @@ internal sealed class ActionChecker(Plan plan) : IChecker
                let end = run.Timeline.LastOrDefault(entry => entry.Data is ActionEnded && entry.Name == step.Id)
                where end?.Data is not ActionEnded { IsDone: true }
                let what = end?.Data!.Describe() ?? "was not finished when the run ended"
-               select new Finding(CoverageKinds.ActionFailed, $"Step {step.Id}, {step.Title}, {what}")
+               let kind = end?.Data is ActionEnded { IsLate: false }
+                   ? CoverageKinds.ActionFailed
+                   : CoverageKinds.ActionTimedOut
+               select new Finding(kind, $"Step {step.Id}, {step.Title}, {what}")
                {
                    IsDoubt = true,
                    Subject = step.Id,

@@ -28,7 +28,7 @@ internal sealed class ActionDriver(IActions actions, FaultDriver faults, PhaseLo
     /// <param name="begun">Called once the node is known, right before the call or the program.</param>
     public async Task RunAsync(ActionStep step, Action begun, CancellationToken stop)
     {
-        var ended = new ActionEnded(IsDone: false, $"no node was {step.Node}");
+        var ended = new ActionEnded(IsDone: false, $"no node was {step.Node}") { IsLate = true };
         if (await FindAsync(step.Node, stop) is { } node)
         {
             var values = Enumerable.Range(0, step is ProgramStep ? Values : 0)
@@ -67,8 +67,8 @@ internal sealed class ActionDriver(IActions actions, FaultDriver faults, PhaseLo
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            return new(
-                IsDone: false, FormattableString.Invariant($"timed out after {step.Limit.TotalSeconds} s{last}"));
+            var outcome = FormattableString.Invariant($"timed out after {step.Limit.TotalSeconds} s{last}");
+            return new(IsDone: false, outcome) { IsLate = true };
         }
     }
 

@@ -49,7 +49,9 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
         var isUnknown = $"{error?["Code"]}" is nameof(GrpcStatus.Unimplemented) or "NotSent";
         var isDone = !isUnknown
             && (step.CompileUntil() is { } until ? Matches(until, text, complete) : error is null || step.MayFail);
-        return (new(isDone, TextLayout.Clip(text, MaxOutcome)), isDone || isUnknown || step.Until is null);
+        var isLate = !isDone && $"{error?["Code"]}" is nameof(GrpcStatus.DeadlineExceeded);
+        var ended = new ActionEnded(isDone, TextLayout.Clip(text, MaxOutcome)) { IsLate = isLate };
+        return (ended, isDone || isUnknown || step.Until is null);
     }
 
     public async Task<ActionEnded> RunAsync(
