@@ -72,6 +72,25 @@ internal sealed class ReproCommandTests
         Assert.That(run.Output, Does.Contain("u-97.txt").And.Contain("own.txt"));
     }
 
+    [TestCase("scenario.json", ExpectedResult = 254)]
+    [TestCase("deeper/incr.req", ExpectedResult = 254)]
+    [TestCase("listed.json", ExpectedResult = 0)]
+    [TestCase("incr.txt~", ExpectedResult = 0)]
+    public async Task<int> A_file_among_the_reproductions_that_nothing_would_run_is_refused(string name)
+    {
+        using var folder = new TestFolder();
+        Directory.CreateDirectory(folder.At("deeper"));
+        await File.WriteAllTextAsync(folder.At(name), "{}");
+        await File.WriteAllTextAsync(
+            folder.At("list.json"), """[{"id": "KV-1", "link": "", "reproduction": {"run": "listed.json"}}]""");
+
+        var run = await CommandLineRun.OfAsync(
+            "repro", "--fixed", "--dry-run", "--reproductions", folder.Path, "--known-issues", folder.At("list.json"));
+
+        Assert.That(run.Error, run.Code == 0 ? Is.Empty : Does.Contain($"{name} would not be run"));
+        return run.Code;
+    }
+
     [TestCase(1, """{"body":{"commit_index":"7","success":true}}""", ExpectedResult = Verdict.Valid)]
     [TestCase(2, """{"body":{"value":"v"}}""", ExpectedResult = Verdict.Valid)]
     [TestCase(2, """{"body":{}}""", ExpectedResult = Verdict.Invalid)]

@@ -74,14 +74,16 @@ internal sealed class KnownIssueOptions
         if (dropped.FirstOrDefault(id => !ids.Contains(id)) is { } unknown)
             throw new BadInputException($"--drop-known {unknown} is in no list: use one of {string.Join(", ", ids)}.");
         var isCarried = own is { CarriesLists: true } && !All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option));
-        return new KnownIssueChoice([.. issues], accepts)
+        var choice = new KnownIssueChoice([.. issues], accepts)
         {
             Sources = [.. sources.Select(Resolve)],
             Texts = texts,
-            Reproductions = parsed.GetValue(_reproductions) is { } folder ? PlainReproductions.List(folder) : [],
             IsCarried = isCarried,
             Later = later,
         }.WithFixed([.. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);
+        return parsed.GetValue(_reproductions) is { } folder
+            ? choice with { Reproductions = PlainReproductions.List(folder, choice) }
+            : choice;
     }
 
     private static string Resolve(string source) =>

@@ -12,14 +12,27 @@ internal static class PlainReproductions
 
     public static bool Includes(KnownIssue issue) => issue.Id == issue.ReproducedBy && RequestFile.IsPath(issue.Id);
 
-    /// <exception cref="BadInputException">The folder cannot be read.</exception>
-    public static ImmutableArray<KnownIssue> List(string folder)
+    /// <param name="choice">The known issues, whose lists and reproductions may be in the folder too.</param>
+    /// <exception cref="BadInputException">The folder is unreadable, or has a file that would not be run.</exception>
+    public static ImmutableArray<KnownIssue> List(string folder, KnownIssueChoice choice)
     {
         try
         {
-            var paths = Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
-                .Where(path => RequestFile.IsPath(path) && !Path.GetFileName(path).StartsWith('.'));
-            return [.. paths.Select(Shorten).Order(StringComparer.Ordinal).Select(Create)];
+            var files = Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+                .Where(path => !Path.GetFileName(path).StartsWith('.'))
+                .Order(StringComparer.Ordinal)
+                .ToLookup(RequestFile.IsPath);
+            var listed =
+                from list in choice.Sources
+                from name in choice.Listed.Select(issue => issue.ReproducedBy).OfType<string>()
+                    .Prepend(Path.GetFileName(list))
+                select Path.Combine(Path.GetDirectoryName(list) ?? "", name);
+            var unused = files[false].Where(path => !IsNote(Path.GetRelativePath(folder, path)))
+                .ExceptBy(listed, Path.GetFullPath, StringComparer.Ordinal);
+            return unused.FirstOrDefault() is { } other
+                ? throw new BadInputException($"{other} would not be run, since --reproductions takes only request "
+                    + "files (*.txt): rename or move it. A scenario belongs in the project's \"scenarios\".")
+                : [.. files[true].Select(Shorten).Order(StringComparer.Ordinal).Select(Create)];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -27,6 +40,12 @@ internal static class PlainReproductions
                 $"--reproductions {folder} is not a readable folder: create it, or correct its name.", failure);
         }
     }
+
+    /// <summary>Whether a file is documentation, an editor's backup, or in a hidden folder.</summary>
+    private static bool IsNote(string path) => path.EndsWith('~')
+        || Path.GetExtension(path).ToUpperInvariant() is ".MD"
+        || Path.GetFileName(path) is "README"
+        || path.Split('/').Any(part => part.StartsWith('.'));
 
     private static string Shorten(string path) =>
         Path.GetRelativePath(".", path) is [not ('.' or '-'), ..] relative ? relative : Path.GetFullPath(path);
