@@ -209,6 +209,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	@$(JEPSEN) bench second-check artifacts/bench/latest
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
 	@ELASTICKV_JEPSEN_PROGRAMS="$$PWD/artifacts/lib" dotnet test harness/cli/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~LifeMeasurement | grep '^  lives:\|^ *Failed' || true
+	@dotnet test harness/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~ReadableDiskTests.Measure | grep '^  copy of\|^ *Failed\|^ *Skipped Measure' || true
 	@dotnet test harness/browser/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 
 clean: ## Remove build output, all stored runs, and what killed runs left in the Docker Engine

@@ -74,7 +74,7 @@ public sealed class CaptureContractTests
         Assert.That(await runOnDisk(List), Is.EqualTo(original), "restored");
     }
 
-    private static async Task<string> RunAsync(string folder, string script)
+    internal static async Task<string> RunAsync(string folder, string script)
     {
         using var shell = Process.Start(new ProcessStartInfo("sh", ["-ec", script])
         {

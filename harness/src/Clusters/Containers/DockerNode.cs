@@ -304,10 +304,11 @@ public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IDispo
     {
         const string Label = "volumes";
         var copy = Path.Combine(_runDirectory, "captures", Label, Id);
-        await CaptureFolder.FillAsync(copy, () => DiskCopy.TakeAsync(_engine, _parts.Toolbox.Id, Id, copy, stop));
+        await CaptureFolder.FillAsync(
+            copy, () => DiskCopy.TakeUsedPartsAsync(_engine, _parts.Toolbox.Id, Id, copy, stop));
         try
         {
-            return read(FolderImage.Read(Id, Label, copy));
+            return read(UsedLogs.Trim(FolderImage.Read(Id, Label, copy)));
         }
         finally
         {

@@ -253,8 +253,8 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IAsyn
         if (Living is { Paused: true } life)
             ProcessIdentity.WaitUntilStopped(life.Pid);
         var image = FolderImage.Read(Id, "in place", _folder.Root);
-        return Task.FromResult(
-            read(image with { Files = [.. image.Files.Select(file => file with { Open = () => Open(file) })] }));
+        image = image with { Files = [.. image.Files.Select(file => file with { Open = () => Open(file) })] };
+        return Task.FromResult(read(UsedLogs.Trim(image)));
 
         Stream Open(DiskFile file) => UnlockedFile.OpenRead(Path.Combine(_folder.Root, file.Path));
     }
