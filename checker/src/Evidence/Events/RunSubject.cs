@@ -73,6 +73,9 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// </summary>
     internal ImmutableArray<string> Programs { get; init; } = [];
 
+    /// <summary>The folder in which this build's scripted clusters add up the points that they execute.</summary>
+    internal string? PointsFolder { get; init; }
+
     /// <summary>All values of <c>--known-issues</c>.</summary>
     internal ImmutableArray<string> Lists => KnownIssues is null ? [] : [KnownIssues, .. MoreKnownIssues];
 

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Diagnostics;
 using System.Net.Sockets;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -41,6 +42,17 @@ internal sealed class InstrumentCommandTests
         await File.WriteAllTextAsync(Path.Combine(Source, "name.go"), "package main\n// _jepsen.Hit\nfunc name() {}\n");
         await File.WriteAllTextAsync(
             Path.Combine(Source, "jump.go"), "package main\nfunc init() {\ngoto L\nL:\nfor {\nbreak L\n}\n}\n");
+        await File.WriteAllTextAsync(Path.Combine(Source, "guard.go"), """
+            package main
+            import ("errors"; "fmt"; "os")
+            func guard(size int) (int, error) {
+            if size == 1 { return 0, errors.New("one") }
+            if size == 2 { return 0, fmt.Errorf("%d", size) }
+            if size == 3 { return 0, os.ErrClosed }
+            if size == 4 { return 0, os.Remove("") }
+            return size, nil
+            }
+            """);
         _filesBefore = await ListSourceAsync();
         _build = await CommandLineRun.OfAsync(
             "instrument", "--source", Source, "--output", Binary, "--", "-tags", "netgo", ".");
@@ -58,6 +70,16 @@ internal sealed class InstrumentCommandTests
         _build.Output.Split('\n').Where(line => line.StartsWith("warning: ", StringComparison.Ordinal))
             .Select(line => line.Split(' ')[1]),
         Is.EqualTo(["name.go", "store/shadow.go"]));
+
+    [Test]
+    public async Task The_return_of_a_new_or_named_error_is_marked_as_handling_one()
+    {
+        var (_, rows) = await Checkout.RunAsync("env", $"{PointProtocol.Variable}={PointProtocol.PrintTable}", Binary);
+
+        var marked = new PointTable(rows).Find("guard.go:guard").Where(point => point.HandlesError);
+
+        Assert.That(marked.Select(point => point.Site.Line), Is.EqualTo([4, 5, 6]));
+    }
 
     [TestCase("process")]
     [TestCase("docker")]
@@ -86,6 +108,15 @@ internal sealed class InstrumentCommandTests
             Assert.That(executed[table.Find("jump.go:init:for").Single().Id]);
             Assert.That(table.Find("jump.go:init:entry").Single().EndLine, Is.EqualTo(8));
             Assert.That(await SendAsync(node, "GET k"), Is.EqualTo("none"));
+
+            // What another cluster has added stays, and so does what came before the kill.
+            var (other, sum) = (table.Find("guard.go:guard:entry").Single().Id, _folder.At(driver));
+            await ExecutedPoints.WriteAsync(table, new BitArray(executed.Length) { [other] = true }, sum, default);
+            await cluster.DisposeAsync();
+            Assert.That(
+                ((string[])["guard.go:guard:entry", "store/store.go:Store.Set:entry", "store/store.go:Store.Get:entry"])
+                .Select(name => ExecutedPoints.Read(table, sum)[table.Find(name).Single().Id]),
+                Is.All.True);
         }
         finally
         {
@@ -145,8 +176,13 @@ internal sealed class InstrumentCommandTests
     {
         if (driver == "process")
         {
-            var options =
-                new ProcessClusterOptions { NodeBinary = Binary, RunDirectory = _folder.At(driver), NodeCount = 1 };
+            var options = new ProcessClusterOptions
+            {
+                NodeBinary = Binary,
+                RunDirectory = _folder.At(driver),
+                NodeCount = 1,
+                PointsFolder = _folder.At(driver),
+            };
             return await ProcessCluster.CreateAsync(options, TimeProvider.System, default);
         }
 
@@ -164,6 +200,7 @@ internal sealed class InstrumentCommandTests
             Image = image,
             RunDirectory = _folder.At(driver),
             NodeCount = 1,
+            PointsFolder = _folder.At(driver),
         };
         return await DockerCluster.CreateAsync(containers, TimeProvider.System, default);
     }

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Points;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Points;
 
@@ -55,6 +56,36 @@ internal sealed class ChangeReportTests
         Is.EqualTo([(2, 3), (5, 5)]));
 
     [Test]
+    public void Missed_error_returns_come_first_also_from_within_a_range() => Assert.That(
+        Report("0e01e1").Change!.ListMissedRanges().Select(one => (one.Point.Line, one.LastLine, one.HandlesError)),
+        Is.EqualTo([(2, 2, true), (5, 5, true), (1, 3, false)]));
+
+    [TestCase("01", ExpectedResult = false)]
+    [TestCase("00", ExpectedResult = true)]
+    public bool A_shard_without_runs_need_not_execute_the_change_but_counts_in_the_merge(string executed)
+    {
+        var answers = Report(executed) with { LacksRuns = true };
+
+        Assert.That(answers.FindObjection([]), Is.Null);
+        return PointReport.Merge([answers, Report("00")])!.FindObjection([]) is not null;
+    }
+
+    [Test]
+    public void A_merged_profile_has_what_any_shard_executed()
+    {
+        using TestFolder first = new(), second = new(), merged = new();
+        PointProfile.Of(Table, new([true, false, false, false])).Write(first.Path);
+        PointProfile.Of(Table, new([false, false, true, false])).Write(second.Path);
+
+        PointProfile.Merge([first.Path, merged.Path, second.Path])!.Write(merged.Path);
+
+        Assert.That(File.ReadAllLines(merged.At("points.cover")), Is.EqualTo(
+        [
+            "mode: set", "./a.go:1.1,1.9 1 1", "./a.go:2.1,2.9 1 0", "./a.go:3.1,3.9 1 1", "./a.go:4.1,4.9 1 0",
+        ]));
+    }
+
+    [Test]
     public void A_line_is_listed_once_and_missing_delays_are_reported()
     {
         var line = Report("010").Change!.Statements.Select(one => one with { Point = one.Point with { Line = 1 } });
@@ -76,12 +107,13 @@ internal sealed class ChangeReportTests
 
     private static SourceChange Parse(string diff) => new(diff.Split('\n'));
 
+    /// <param name="executed">For each line, 1 if it was executed, 0 if not, and e for a missed error return.</param>
     private static PointReport Report(string executed, string file = "a.go") => new()
     {
         Change = new ChangeReport(
             [
                 .. executed.Select((mark, index) => new ChangedStatement(
-                    new($"{index}", file, index + 1), index + 1, HandlesError: false, mark == '1', Sleeps: 0)),
+                    new($"{index}", file, index + 1), index + 1, HandlesError: mark == 'e', mark == '1', Sleeps: 0)),
             ],
             []),
     };

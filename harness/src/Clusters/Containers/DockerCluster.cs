@@ -133,6 +133,7 @@ public sealed class DockerCluster : ICluster
         _disposed = true;
         if (Coverage is not null && !_engine.Lost.IsCancellationRequested)
             await Coverage.CollectAsync(_engine, _options);
+        await ExecutedPoints.AddAsync(this, _options.PointsFolder);
         // First remove helper containers that may still be running.
         await RemoveAsync(_engine, _labels);
         if (!_engine.Lost.IsCancellationRequested)

@@ -55,6 +55,9 @@ public sealed record DockerClusterOptions
     /// <summary>The deliberate bug to enable in every node. A build that lacks it is rejected.</summary>
     public string? Defect { get; init; }
 
+    /// <summary>The folder to whose <c>ExecutedPoints</c> the cluster adds its own when it is disposed.</summary>
+    internal string? PointsFolder { get; init; }
+
     /// <summary>
     /// The first host port to publish; successive nodes are ten ports apart. Null uses free ports, or none if the
     /// containers are directly reachable.

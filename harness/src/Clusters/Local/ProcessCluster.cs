@@ -98,6 +98,7 @@ public sealed class ProcessCluster : ICluster
             return;
         _disposed = true;
         await Task.WhenAll(_nodes.Select(node => node.DisposeAsync().AsTask()));
+        await ExecutedPoints.AddAsync(this, _options.PointsFolder);
         foreach (var volume in _volumes)
             await volume.DisposeAsync();
         if (_memory is not null)

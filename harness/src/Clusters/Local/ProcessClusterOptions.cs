@@ -27,6 +27,9 @@ public sealed record ProcessClusterOptions
     /// <summary>The deliberate bug to enable in every node. A build that lacks it is rejected.</summary>
     public string? Defect { get; init; }
 
+    /// <summary>The folder to whose <c>ExecutedPoints</c> the cluster adds its own when it is disposed.</summary>
+    internal string? PointsFolder { get; init; }
+
     public ImmutableDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>

@@ -22,25 +22,14 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
         _ => $"{Statements.Count(one => one.Executed)} of {Statements.Length} changed statements were executed",
     };
 
-    /// <summary>Merges adjacent unexecuted statements into ranges, with error handlers last.</summary>
-    public List<ChangedStatement> ListMissedRanges()
-    {
-        var ranges = new List<ChangedStatement>();
-        ChangedStatement? before = null;
-        var ordered = Statements.OrderBy(one => one.Point.File, StringComparer.Ordinal).ThenBy(one => one.Point.Line);
-        foreach (var next in ordered)
-        {
-            var continues = before is { Executed: false } && before.Point.File == next.Point.File
-                && next.Point.Line <= before.LastLine + 2;
-            if (!next.Executed && continues)
-                ranges[^1] = ranges[^1] with { LastLine = Math.Max(ranges[^1].LastLine, next.LastLine) };
-            else if (!next.Executed)
-                ranges.Add(next);
-            before = next;
-        }
-
-        return [.. ranges.DistinctBy(range => (range.Point.File, range.Point.Line)).OrderBy(one => one.HandlesError)];
-    }
+    /// <summary>
+    /// Merges adjacent unexecuted statements into ranges. Error returns come first, also those within a longer range.
+    /// </summary>
+    public List<ChangedStatement> ListMissedRanges() =>
+    [
+        .. JoinRanges(statement => statement is { Executed: false, HandlesError: true }),
+        .. JoinRanges(statement => !statement.Executed).Where(range => !range.HandlesError),
+    ];
 
     public IEnumerable<string> ListLines()
     {
@@ -73,4 +62,33 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
             }),
         ],
     };
+
+    /// <summary>Merges adjacent selected statements. A range handles an error if all of its statements do.</summary>
+    private IEnumerable<ChangedStatement> JoinRanges(Func<ChangedStatement, bool> isSelected)
+    {
+        var ranges = new List<ChangedStatement>();
+        ChangedStatement? before = null;
+        var ordered = Statements.OrderBy(one => one.Point.File, StringComparer.Ordinal).ThenBy(one => one.Point.Line);
+        foreach (var next in ordered)
+        {
+            var continues = before is not null && isSelected(before) && before.Point.File == next.Point.File
+                && next.Point.Line <= before.LastLine + 2;
+            if (isSelected(next) && continues)
+            {
+                ranges[^1] = ranges[^1] with
+                {
+                    LastLine = Math.Max(ranges[^1].LastLine, next.LastLine),
+                    HandlesError = ranges[^1].HandlesError && next.HandlesError,
+                };
+            }
+            else if (isSelected(next))
+            {
+                ranges.Add(next);
+            }
+
+            before = next;
+        }
+
+        return ranges.DistinctBy(range => (range.Point.File, range.Point.Line));
+    }
 }

@@ -28,6 +28,10 @@ internal sealed record PointReport
     /// </summary>
     public bool NeedsKills { get; init; }
 
+    /// <summary>Whether it is from a shard that makes no runs, and so need not execute the change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LacksRuns { get; init; }
+
     /// <summary>
     /// Maps each disk call's name to the last time that a nightly campaign tried to crash a node there.
     /// </summary>
@@ -47,7 +51,7 @@ internal sealed record PointReport
 
     /// <summary>Returns why these results make the campaign's verdict unknown, or null if they do not.</summary>
     public string? FindObjection(ImmutableSortedSet<string> waivers) =>
-        Change?.IsMissed() == true && !waivers.Contains(ChangeReport.Subject)
+        Change?.IsMissed() == true && !LacksRuns && !waivers.Contains(ChangeReport.Subject)
             ? $"no changed statement was executed (--allow-skip {ChangeReport.Subject} accepts that)"
             : NeedsKills && Crashes.All(crash => crash.Status == CrashStatus.NotReached)
                 ? "no kill at a disk call was decided"
@@ -85,6 +89,8 @@ internal sealed record PointReport
     private PointReport Add(PointReport other) => this with
     {
         Change = Change is null || other.Change is null ? Change ?? other.Change : Change.Merge(other.Change),
+        NeedsKills = NeedsKills || other.NeedsKills,
+        LacksRuns = LacksRuns && other.LacksRuns,
         Crashes =
         [
             .. Crashes.Concat(other.Crashes).GroupBy(crash => (crash.Point, crash.Mode, crash.Trigger))

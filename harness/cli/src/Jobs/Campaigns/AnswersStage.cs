@@ -72,6 +72,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 : null;
             var asked = request with
             {
+                Node = context.CountPointsOf(request.Node),
                 BaseFolder = stored,
                 Proven = Record,
                 Warnings = context.Output,

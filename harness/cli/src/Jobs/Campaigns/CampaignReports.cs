@@ -14,6 +14,12 @@ internal static class CampaignReports
     /// <returns>The exit code.</returns>
     public static async Task<int> WriteAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
     {
+        if (PointProfile.Merge(result.Sources.Select(source => source.Folder)) is { } merged)
+        {
+            merged.Write(folder.Root);
+            result = result with { CodeCoverage = [merged.Describe()] };
+        }
+
         var markdown = MarkdownSummary.Of(result);
         await File.WriteAllTextAsync(folder.Summary, CampaignSummary.Of(result));
         await File.WriteAllTextAsync(folder.Markdown, markdown);

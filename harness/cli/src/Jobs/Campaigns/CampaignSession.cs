@@ -74,11 +74,9 @@ internal static class CampaignSession
         await context.RunAsync(stages);
         ShardFile.Write(folder, context.Runs.Campaign, order.Shard, shared);
         var coverage = await CampaignCoverage.WriteAsync(order, identity, folder, output, signals.Stop);
-        var result = context.Runs.WithComparisons(folder) with
-        {
-            CodeCoverage = coverage.AddRange(context.Runs.CodeCoverage),
-            Baseline = order.Baseline,
-        };
+        if (order.Points is { } targets)
+            coverage = coverage.Add(new DirectedRuns(order, targets, folder).WriteReports(context.Runs).Describe());
+        var result = context.Runs.WithComparisons(folder) with { CodeCoverage = coverage, Baseline = order.Baseline };
 
         // The folder stays open for resuming after an interruption or while required runs remain.
         var lacksRuns = result.LacksRuns || (campaign.NeedsEveryRun && result.Final.Any(run => run.Entry.GivenUp));

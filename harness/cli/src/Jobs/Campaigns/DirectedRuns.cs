@@ -21,8 +21,6 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, CampaignFolder folder)
 {
-    private const string ProfileName = "points.cover";
-
     /// <summary>
     /// The fraction of a nightly campaign's time for runs that delay or kill nodes at instrumentation points. These
     /// runs go first.
@@ -42,11 +40,13 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
         return await run(campaign with { Runs = [.. done.Final.Select(one => one.Run), .. campaign.Runs] }, 1);
     }
 
-    /// <summary>Writes <c>points.json</c>, and the profile for <c>go tool cover</c>.</summary>
-    /// <returns>The line about the profile for the summaries.</returns>
-    public async Task<string> WriteReportsAsync(CampaignResult result)
+    /// <summary>
+    /// Writes <c>points.json</c> and the profile for <c>go tool cover</c>, from the decided runs and the candidate's
+    /// scripted clusters.
+    /// </summary>
+    public PointProfile WriteReports(CampaignResult result)
     {
-        var executed = new BitArray(targets.Table.Points.Length);
+        var executed = ExecutedPoints.Read(targets.Table, folder.Root);
         foreach (var (_, points) in ReadExecuted(result.Outcomes))
             executed.Or(points);
         var crashes = CreateSweep(result).ListResults().ToImmutableArray();
@@ -57,13 +57,12 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
             Change = targets.Change is { } change ? DescribeChange(change, executed, result) : null,
             Crashes = crashes,
             NeedsKills = targets.IsSweep,
+            LacksRuns = order.RunShard is null,
             Swept = targets.Swept.SetItems(tried),
         }.Write(folder.Root);
-        var blocks =
-            targets.Table.Points.Select(one => $"./{one.Site.File}:{one.Range} 1 {(executed[one.Id] ? 1 : 0)}");
-        await File.WriteAllLinesAsync(Path.Combine(folder.Root, ProfileName), blocks.Prepend("mode: set"));
-        return $"decided runs executed {targets.Table.Points.Count(point => executed[point.Id])} of {executed.Length} "
-            + $"statements; in the node's checkout, go tool cover reads {ProfileName}";
+        var profile = PointProfile.Of(targets.Table, executed);
+        profile.Write(folder.Root);
+        return profile;
     }
 
     private async Task<CampaignResult> RunRoundsAsync(Campaign campaign, Func<Campaign, Task<CampaignResult>> run)

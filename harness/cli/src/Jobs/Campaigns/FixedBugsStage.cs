@@ -76,7 +76,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             var share = (budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
             var bug = context is { HasFailed: true, Order.FailsFast: true }
                 ? new FixedBug(issue.Id, "the campaign had already failed")
-                : Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context.Stop));
+                : Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context));
             lock (_reporting)
             {
                 results[bug.Id] = bug;
@@ -88,13 +88,13 @@ internal sealed class FixedBugsStage : ICampaignStage
     }
 
     /// <summary>Runs a bug's request file on a fresh cluster, so no retry is needed.</summary>
-    private async Task<ReproResult> SendAsync(
-        KnownIssue issue, RequestFile file, TimeSpan limit, CancellationToken stop)
+    private async Task<ReproResult> SendAsync(KnownIssue issue, RequestFile file, TimeSpan limit, StageContext context)
     {
+        var (node, stop) = (context.CountPointsOf(_subject.Node), context.Stop);
         try
         {
             stop.ThrowIfCancellationRequested();
-            await using var cluster = new RequestCluster(_subject.Node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
+            await using var cluster = new RequestCluster(node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
             var trial = new RequestTrial(file, cluster) { OtherBugs = _files.FindOtherBugs(issue), TimeLimit = limit };
             return await ShortageWatch.GuardAsync(trial.RunAsync, stop);
         }

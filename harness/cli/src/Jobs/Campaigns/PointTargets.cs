@@ -34,14 +34,14 @@ internal sealed record PointTargets(PointTable Table)
 
     /// <summary>
     /// Selects the instrumentation points at which this shard kills or delays nodes. Returns null if the node is
-    /// uninstrumented or the shard has no runs.
+    /// uninstrumented. A shard without runs only reports what it executes.
     /// </summary>
     /// <exception cref="BadInputException">The campaign needs points, and the node has none, or stale ones.</exception>
     public static async Task<PointTargets?> ChooseAsync(
         CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
     {
         if (order.RunShard is not { } shard)
-            return null;
+            return order.Subjects[0].Support?.Abilities.Points is { } own ? new(own) { Change = order.Change } : null;
         var isSweep = order.Kind.SweepsAllPoints;
         if (order.Subjects[0].Support?.Abilities.Points is not { } table)
         {

@@ -29,8 +29,6 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
         await using var waiting = Heartbeat.Start("running", Console.Error, seconds: 60);
         context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
-        if (directed is not null)
-            context.Runs = context.Runs with { CodeCoverage = [await directed.WriteReportsAsync(context.Runs)] };
 
         Task<CampaignResult> RunAllAsync(Campaign planned, double share)
         {

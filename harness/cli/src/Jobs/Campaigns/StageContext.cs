@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -37,6 +38,9 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
         Output.WriteLine(activity);
         return Heartbeat.Start(activity, Console.Error, ProgressSeconds);
     }
+
+    /// <summary>Returns the candidate, such that what its scripted clusters execute counts for the campaign.</summary>
+    public RunSubject CountPointsOf(RunSubject candidate) => candidate with { PointsFolder = Folder.Root };
 
     /// <summary>Runs the stages in order, recording those skipped after a failure.</summary>
     public async Task RunAsync(IEnumerable<ICampaignStage> stages)

@@ -79,6 +79,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             Tuning = tuning,
             Defect = defect,
             HasLinks = false,
+            PointsFolder = node.PointsFolder,
         };
 
         DockerClusterOptions Containers() => new()
@@ -89,6 +90,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             RunDirectory = folder,
             Tuning = tuning,
             Defect = defect,
+            PointsFolder = node.PointsFolder,
         };
     }
 

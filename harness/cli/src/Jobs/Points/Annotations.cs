@@ -13,7 +13,7 @@ internal static class Annotations
 
     public static IEnumerable<string> Format(ChangeReport change) => change.ListMissedRanges().Take(Max).Select(range =>
         $"::warning file={Escape(range.Point.File)},line={range.Point.Line},endLine={range.LastLine},"
-        + "title=Not executed::No decided run of elastickv-jepsen executed this changed code.");
+        + "title=Not executed::No test of elastickv-jepsen executed this changed code.");
 
     private static string Escape(string property) => PrintableText.Of(property.ReplaceLineEndings(" "))
         .Replace("%", "%25", StringComparison.Ordinal)

@@ -104,3 +104,20 @@ func testsError(condition ast.Expr) bool {
 	tested := strings.ToLower(types.ExprString(test.X))
 	return strings.HasSuffix(tested, "err") || strings.HasSuffix(tested, ".err()")
 }
+
+var (
+	errorName    = regexp.MustCompile(`^(\w+\.)?[eE]rr[A-Z]\w*$`)
+	errorMaker   = regexp.MustCompile(`^((fmt|\w*errors)\.Errorf|\w*errors\.Newf?|\w*status\.Errorf?)$`)
+	errorWrapper = regexp.MustCompile(`^\w*errors\.(Wrapf?|With\w+|Mark)$`)
+)
+
+// isError recognizes a value that is certainly an error: a new one, a sentinel, or a wrapper around either.
+func isError(value ast.Expr) bool {
+	call, ok := value.(*ast.CallExpr)
+	if !ok {
+		return errorName.MatchString(types.ExprString(value))
+	}
+	callee := types.ExprString(call.Fun)
+	return errorMaker.MatchString(callee) ||
+		(errorWrapper.MatchString(callee) && len(call.Args) > 0 && isError(call.Args[0]))
+}

@@ -167,6 +167,7 @@ func (r *rewriter) statement(statement ast.Stmt, where token.Pos, in scope) {
 		head(s.Body.Lbrace+1, "select")
 		r.clauses(s.Body, in)
 	case *ast.ReturnStmt:
+		in.onError = in.onError || (len(s.Results) > 0 && isError(s.Results[len(s.Results)-1]))
 		head(s.End(), "return", s)
 	default:
 		head(s.End(), "statement", s)
