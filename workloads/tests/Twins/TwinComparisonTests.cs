@@ -272,14 +272,14 @@ internal sealed class TwinComparisonTests
     }
 
     [Test]
-    public void Each_of_many_differences_is_printed_with_its_own_replies()
+    public void Each_of_many_differences_is_named_and_the_file_has_them_all()
     {
         var differences = Enumerable.Range(0, 20)
-            .Select(at => new TwinDifference($"cause {at}", [], "", "old", $"new {at}") { Like = "cause 0" });
+            .Select(at => new TwinDifference($"cause {at}", [], "", "old", $"new {at}"));
         var report = new TwinReport("base", "candidate", 1) { Differences = [.. differences] };
 
         Assert.That(report.ListDetails(), Has.Exactly(8).StartsWith("FAILED cause"));
-        Assert.That(report.ListDetails(), Has.One.Contains("cause 19: old -> new 19"));
+        Assert.That(report.ListDetails(), Has.One.Contains("failed: cause 19"));
         Assert.That(report.ListDetails(isWhole: true), Has.Exactly(20).StartsWith("FAILED cause"));
     }
 

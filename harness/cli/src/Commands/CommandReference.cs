@@ -52,7 +52,7 @@ internal static class CommandReference
         yield return $"## {name}";
         yield return Escape(command.Description);
         if (rows.Length > 0)
-            yield return $"| argument or option | meaning |\n|---|---|\n{string.Join('\n', rows)}";
+            yield return $"| name | meaning |\n|---|---|\n{string.Join('\n', rows)}";
         foreach (var shared in options.Where(group => group.Key != name))
             yield return $"As for {Link(shared.Key)}: {string.Join(", ", shared.Select(one => $"`{one.Name}`"))}.";
         if (command is DetailedCommand { Details: var details })

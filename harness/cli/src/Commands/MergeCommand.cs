@@ -64,8 +64,9 @@ internal static class MergeCommand
                     RequiredPromises = [.. result.Campaign.RequiredPromises.Union(promises, StringComparer.Ordinal)],
                 },
             };
-            return await CampaignReports.WriteAsync(
-                result, CreateFolder(parsed.GetRequiredValue(target)), parsed.InvocationConfiguration.Output);
+            var folder = CreateFolder(parsed.GetRequiredValue(target));
+            result = result with { Stages = [.. result.Stages.Select(stage => stage.CopyFiles(folder.Root))] };
+            return await CampaignReports.WriteAsync(result, folder, parsed.InvocationConfiguration.Output);
         });
         return command;
     }

@@ -188,6 +188,7 @@ internal sealed class ReproCommand
         var session = new ReproSession(build, output, stop)
         {
             Known = known,
+            BuildOptions = [.. ReplayCommand.Options(known.RecordIn(template.Subject) with { Previous = null })],
             Mark = new Provenance([template.Subject], Started: null).Mark,
         };
         if (parsed.GetValue(_against) is not { } name)

@@ -7,7 +7,13 @@ internal static class Heartbeat
 {
     /// <summary>Prints a line at each interval, until the result is disposed.</summary>
     /// <param name="output">It is written to from another thread.</param>
-    public static ITimer Start(string activity, TextWriter output, int seconds = 10)
+    public static ITimer Start(string activity, TextWriter output, int seconds = 10) => Start(
+        elapsed => string.Create(CultureInfo.InvariantCulture, $"still {activity} ({elapsed.TotalSeconds:0} s)"),
+        output,
+        seconds);
+
+    /// <param name="describe">Words the progress, given the time since the start.</param>
+    public static ITimer Start(Func<TimeSpan, string> describe, TextWriter output, int seconds)
     {
         var (clock, interval) = (TimeProvider.System, TimeSpan.FromSeconds(seconds));
         var start = clock.GetTimestamp();
@@ -17,9 +23,7 @@ internal static class Heartbeat
         {
             try
             {
-                output.WriteLine(ErrorLine.Of(string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"  still {activity} ({clock.GetElapsedTime(start).TotalSeconds:0} s)")));
+                output.WriteLine(ErrorLine.Of($"  {describe(clock.GetElapsedTime(start))}"));
             }
             catch (IOException)
             {

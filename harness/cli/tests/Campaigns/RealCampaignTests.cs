@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Nemesis;
 
@@ -54,7 +55,7 @@ internal sealed class RealCampaignTests
     }
 
     [Test]
-    public async Task A_bad_change_lists_each_failure_once_and_keeps_the_format_that_its_retries_missed()
+    public async Task A_bad_change_lists_its_four_bugs_once_and_keeps_the_format_that_its_retries_missed()
     {
         using var folder = new TestFolder();
         var campaign = await UnpackAsync("red-pull-request-19a4c090", folder);
@@ -62,7 +63,14 @@ internal sealed class RealCampaignTests
         var problems = CampaignProblems.List(CampaignMerge.Read([campaign], FaultCatalogue.All));
         var texts = problems.ToLookup(item => item.Tone, item => item.Text);
 
-        Assert.That(texts[Tone.Bad], Has.One.Contains("through a follower").And.One.Contains("ZINCRBY is accepted"));
+        string[] bugs =
+        [
+            "redis: ZADD answers differently", "redis: SADD answers differently",
+            "sqs: CreateQueue is accepted after CreateQueue", "redis: EVAL gets another error through a follower",
+        ];
+        Assert.That(texts[Tone.Bad], Is.EquivalentTo(bugs));
+        Assert.That(texts[Tone.Warning], Has.None.Contains("a command does not behave as in Redis: ZADD"));
+        Assert.That(problems.SelectMany(item => item.ListRemedies()).Sum(one => one.Lines.Count), Is.EqualTo(68));
         Assert.That(texts[Tone.Warning], Has.Exactly(2).Contains("snapshot token version 72"));
         Assert.That(problems.Select(item => item.Command), Has.None.Null);
     }

@@ -154,6 +154,22 @@ internal sealed class ReproSessionTests
         new ReproSession(new Build(bugs, Verdict.Valid), TextWriter.Null, new CancellationToken(isStopped))
             .TryAllAsync(KnownIssueFile.ReadShipped());
 
+    [Test]
+    public async Task A_table_with_a_returned_bug_ends_with_its_source_its_command_and_its_name()
+    {
+        await using var output = new StringWriter();
+        var session = new ReproSession(new Build("U-70", Verdict.Valid), output, CancellationToken.None)
+        {
+            Known = Shipped.WithFixed(["U-70", "U-03"]),
+            BuildOptions = ["--node-binary", "new"],
+        };
+
+        await session.TryAllAsync([Find("U-70"), Find("U-03")]);
+
+        Assert.That(output.ToString(), Does.Match("(?s)Look at: store/lsm_store.go.*"
+            + "replay: elastickv-jepsen repro U-70 --node-binary new\n\nFAIL: U-70 is back; 1 still there, 1 gone.\n$"));
+    }
+
     private static KnownIssue Find(string id) => Shipped.Issues.Single(issue => issue.Id == id);
 
     private static Task<Verdict> ProveAsync(

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -38,11 +39,13 @@ internal sealed record FixedBug(string Id, string Reason)
     private bool IsPlainFile => Id.EndsWith(".txt", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Formats the result. For a failure, adds source locations and the replay command.</summary>
-    public IEnumerable<string> ListLines() => !Fails ? [$"{Title}: {Reason}"] :
-    [
-        $"{Title}: {Reason}",
-        .. Details.Select(line => $"   {line}"),
-        .. Source.Select(place => $"   look at: {place}"),
-        $"   replay: {Replay}",
-    ];
+    public IEnumerable<string> ListLines() =>
+        Fails ? ItemText.FormatWhole($"{Title}: {Reason}", DescribeProblem()) : [$"{Title}: {Reason}"];
+
+    internal ReportItem DescribeProblem() => ReportItem.Problem(Verdict!.Value, $"{Title}: {Reason}") with
+    {
+        Steps = Details,
+        Notes = [.. Source.Select(place => $"look at: {place}")],
+        Command = Replay,
+    };
 }

@@ -73,8 +73,6 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
         _ => Failure is null ? "cost unknown" : "cost not measured",
     };
 
-    internal List<string> ListLines() => [Describe(), .. Ratios.Select(ratio => ratio.ToString())];
-
     /// <summary>The result in one line, with the measures that decide it.</summary>
     public string Describe()
     {

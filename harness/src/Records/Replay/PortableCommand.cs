@@ -25,6 +25,10 @@ internal static partial class PortableCommand
         }));
     }
 
+    /// <summary>Makes a path in the checkout relative to it, and leaves others as they are.</summary>
+    public static string FormatPath(string path, string checkout) =>
+        path.StartsWith($"{checkout}/", StringComparison.Ordinal) ? $".{path[checkout.Length..]}" : path;
+
     private static string MakeRelative(string word, string checkout)
     {
         var path = word.TrimStart('$', '\'');

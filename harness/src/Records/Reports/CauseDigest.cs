@@ -46,7 +46,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         ? $"[known issue {IssueReference.Parse(known, run.KnownIssues).Id}] {cause.What}"
         : cause.What;
 
-    private static string? List(string noun, ImmutableArray<string> names) => names.Length switch
+    public static string? List(string noun, ImmutableArray<string> names) => names.Length switch
     {
         0 => null,
         1 => $"{noun} {names[0]}",
@@ -109,10 +109,14 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
     private List<string> Proof(int maxLines)
     {
         var finding = cause.First;
-        var place = finding.File is null ? null : $"{Folder(finding)}{finding.File}{(finding.Offset is { } offset ? $", offset {offset}" : "")}";
         var proof = cause.Proof ?? finding.Message;
-        return [.. Field(finding.IsDoubt ? "detail" : "proof", proof, maxLines), .. Field("file", place, 1)];
+        return [.. Field(finding.IsDoubt ? "detail" : "proof", proof, maxLines), .. Field("file", Locate(finding), 1)];
     }
+
+    /// <summary>Returns a finding's file, relative to its run, and its offset; null if it has no file.</summary>
+    public static string? Locate(Finding finding) => finding.File is null
+        ? null
+        : $"{Folder(finding)}{finding.File}{(finding.Offset is { } offset ? $", offset {offset}" : "")}";
 
     /// <summary>Returns the run-relative folder of a finding's disk image.</summary>
     private static string Folder(Finding finding) => finding.Capture switch

@@ -5,7 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
@@ -20,6 +20,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 {
     public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
 
+    private const string ReproPrefix = "twins-repro-";
     private const int MaxExamples = 8;
 
     private static readonly JsonSerializerOptions Json = new()
@@ -68,6 +69,10 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasUnconfirmed { get; init; }
 
+    /// <summary>The folder that the report was read from or written to.</summary>
+    [JsonIgnore]
+    public string? Folder { get; init; }
+
     public Verdict Verdict => (Differences.Any(Fails), ListDoubts().Count) switch
     {
         (true, _) => Verdict.Invalid,
@@ -77,13 +82,18 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public int Equal => Protocols.Sum(protocol => protocol.Equal);
 
+    /// <summary>The folder to which a merge has copied the files for <c>repro</c>.</summary>
+    private string? CopyFolder { get; init; }
+
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static TwinReport? Read(string folder)
     {
         var path = Path.Combine(folder, FileName);
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize<TwinReport>(File.ReadAllText(path), Json) : null;
+            return File.Exists(path) && JsonSerializer.Deserialize<TwinReport>(File.ReadAllText(path), Json) is { } read
+                ? read with { Folder = folder }
+                : null;
         }
         catch (JsonException failure)
         {
@@ -94,23 +104,49 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     public void Write(string folder)
     {
         AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Json));
-        var text = string.Join('\n', ListDetails(isWhole: true).Prepend(Describe()).Append(""));
+        var lines = (this with { Folder = folder }).ListDetails(isWhole: true);
+        var text = string.Join('\n', lines.Prepend(Describe()).Append(""));
         AtomicFile.Write(Path.Combine(folder, TextFileName), stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 
     /// <summary>Writes a file for <c>repro</c> for each difference, and returns the report that names them.</summary>
     public TwinReport WriteReproductions(string folder) => this with
     {
+        Folder = folder,
         Differences = [.. Differences.Select(one =>
         {
             if (one.Reproduction is null)
                 return one;
             var bytes = Encoding.UTF8.GetBytes($"# {PrintableText.Of(one.Cause)}\n{one.Reproduction}");
-            var path = Path.Combine(folder, $"twins-repro-{Convert.ToHexStringLower(SHA256.HashData(bytes))[..8]}.txt");
+            var path = Path.Combine(folder, $"{ReproPrefix}{Convert.ToHexStringLower(SHA256.HashData(bytes))[..8]}.txt");
             AtomicFile.Write(path, stream => stream.Write(bytes));
             return one with { ReproductionFile = path };
         })],
     };
+
+    /// <summary>Copies the files for <c>repro</c> to a merge's folder. A downloaded link is not followed.</summary>
+    public TwinReport CopyReproductions(string folder)
+    {
+        var names = Differences.Select(one => Path.GetFileName(one.ReproductionFile)).OfType<string>()
+            .Where(name => name.StartsWith(ReproPrefix, StringComparison.Ordinal));
+        foreach (var name in names)
+        {
+            if (new FileInfo(Path.Join(Folder, name)) is { Exists: true, LinkTarget: null } file)
+                AtomicFile.Write(Path.Combine(folder, name), stream => stream.Write(File.ReadAllBytes(file.FullName)));
+        }
+
+        return this with { CopyFolder = folder };
+    }
+
+    /// <summary>
+    /// Returns the path of a difference's file for <c>repro</c>: a merge's copy if the recorded path is of another
+    /// machine. A path in the checkout stays, because unpacking the shard's artifact restores it.
+    /// </summary>
+    public string? LocateReproduction(TwinDifference difference) =>
+        difference.ReproductionFile is { } file && CopyFolder is not null && !File.Exists(file)
+        && !file.StartsWith($"{Environment.CurrentDirectory}/", StringComparison.Ordinal)
+            ? Path.Combine(CopyFolder, Path.GetFileName(file))
+            : difference.ReproductionFile;
 
     /// <summary>Combines this report with one that covers other protocols.</summary>
     public TwinReport Merge(TwinReport other) => this with
@@ -127,9 +163,11 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     public string Describe()
     {
         var subject = Baseline == Clear ? "encryption" : Candidate == "new" ? "the new build" : "the candidate";
-        var more = Differences.Length > 1 ? $", and {Differences.Length - 1} more" : "";
-        var first = Differences.OrderByDescending(Fails).ThenByDescending(IsOpen)
-            .ThenBy(one => one.Fixes is not null).FirstOrDefault();
+        var bugs = ListBugs();
+        var (first, failures) = (bugs.FirstOrDefault()?[0], bugs.Count(bug => Fails(bug[0])));
+        var more = failures > 1 ? $", and {TextLayout.Count(failures - 1, "more bug")}"
+            : failures == 0 && bugs.Count > 1 ? $", and {bugs.Count - 1} more"
+            : "";
         var fixes = Differences.Select(one => one.Fixes).OfType<string>().Distinct(StringComparer.Ordinal);
         var found = first switch
         {
@@ -156,12 +194,22 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         : $"{Verdict.ToString().ToUpperInvariant()}: {Describe()}.";
 
     /// <summary>Formats the comparison's scope and differences, abbreviated unless <c>isWhole</c> is set.</summary>
-    public IEnumerable<string> ListDetails(bool isWhole = false) => Protocols.Select(protocol => protocol.Describe())
-        .Concat(NotCompared.Select(what => $"Not compared: {what}"))
-        .Concat(Notes)
-        .Concat(isWhole ? Differences.SelectMany(difference => Format(difference, isWhole)) : FormatExamples())
-        .Concat(isWhole && !ErrorShares.IsEmpty ? ["", $"Errors of the {Baseline} node:", .. ErrorShares] : [])
+    public IEnumerable<string> ListDetails(bool isWhole = false) => ListScope()
+        .Concat(isWhole ? FormatAll() : FormatExamples())
         .Select(line => PrintableText.Of(line));
+
+    public IEnumerable<string> ListScope() => Protocols.Select(protocol => protocol.Describe())
+        .Concat(NotCompared.Select(what => $"Not compared: {what}"))
+        .Concat(Notes);
+
+    /// <summary>Groups the differences by their probable bug. Failures come first, and fixes last.</summary>
+    public List<List<TwinDifference>> ListBugs() =>
+    [
+        .. from same in Differences.GroupBy(one => (Fails(one), Label(one)))
+           from bug in DifferenceGroups.Create(same)
+           orderby Fails(bug[0]) descending, IsOpen(bug[0]) descending, bug[0].Fixes is not null
+           select bug,
+    ];
 
     public bool Fails(TwinDifference difference) => difference.SharedExit is null
         ? IsOpen(difference) && (!AllowsChanges || difference.Wrong is not null)
@@ -197,49 +245,31 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         ? ["nothing was compared"]
         : [.. Doubts, .. Protocols.Where(one => one.ReadBack == 0).Select(one => $"no {one.Name} value was read back")];
 
-    /// <summary>Formats the first differences in detail, and the rest on one line each.</summary>
+    private static string FormatTitle(ReportItem item) => $"{item.Label.ToUpperInvariant()} {item.Text}";
+
+    private IEnumerable<string> FormatAll() => new TwinItems(this).List()
+        .SelectMany(item => ItemText.FormatWhole(FormatTitle(item), item).Prepend(""))
+        .Concat(ErrorShares.IsEmpty ? [] : ["", $"Errors of the {Baseline} node:", .. ErrorShares]);
+
+    /// <summary>
+    /// Formats the first items in detail, and the rest on one line each. Failures come last, where a reader of a log
+    /// begins.
+    /// </summary>
     private IEnumerable<string> FormatExamples()
     {
-        var ordered = Differences.OrderByDescending(Fails).ThenBy(one => one.Like is not null).ToList();
-        foreach (var line in ordered.Take(MaxExamples).SelectMany(difference => Format(difference, isWhole: false)))
-            yield return line;
-        foreach (var same in ordered.Skip(MaxExamples).GroupBy(Label, StringComparer.Ordinal))
+        var items = new TwinItems(this).List();
+        if (items.Count > MaxExamples)
         {
             yield return "";
-            yield return $"{same.Key.ToUpperInvariant()}: {same.Count()} more, with their requests in {TextFileName}:";
-            foreach (var one in same)
-            {
-                var change = ApprovedChanges.FormatChange(one.Baseline, one.Candidate);
-                yield return $"    {FindRemedy(one)?.Text ?? $"{one.Cause}: {change}"}";
-            }
+            yield return $"{TextFileName} has the details of these {items.Count - MaxExamples}:";
         }
-    }
 
-    private IEnumerable<string> Format(TwinDifference difference, bool isWhole)
-    {
-        yield return "";
-        var label = difference.Fixes is { } id ? $"FIXES {id}:"
-            : difference.Returns is null ? Label(difference).ToUpperInvariant()
-            : $"FAILED {Label(difference)}:";
-        yield return $"{label} {difference.Cause}";
-        foreach (var request in difference.Requests)
-            yield return $"    {(isWhole ? request : TwinDifference.Shorten(request))}";
-        yield return $"  {difference.Operation}, {Baseline}: {difference.Baseline}";
-        yield return $"  {difference.Operation}, {Candidate}: {difference.Candidate}";
-        foreach (var line in difference.Evidence)
-            yield return $"    {line}";
-        if (!difference.AlsoIn.IsEmpty)
-            yield return $"  The same change shows in: {string.Join(", ", difference.AlsoIn)}";
-        if (difference.Wrong is not null)
-            yield return $"  This is wrong, because {difference.Wrong}";
-        if (difference.ConfirmedBy is { } referee)
-            yield return $"  The {Candidate} node agrees with {referee}.";
-        if (difference.ReproductionFile is { } file)
-            yield return $"  As a test: elastickv-jepsen repro {ShellWords.Quote(file)}";
-        if (FindRemedy(difference) is var (advice, text))
+        foreach (var item in items.Skip(MaxExamples))
+            yield return $"   {item.Label}: {item.Remedy?.Text ?? item.Text}";
+        foreach (var item in items.Take(MaxExamples).OrderBy(item => item.Tone))
         {
-            yield return $"  {advice}:";
-            yield return $"    {text}";
+            foreach (var line in item.ListDetails().Prepend(FormatTitle(item)).Prepend(""))
+                yield return line;
         }
     }
 }

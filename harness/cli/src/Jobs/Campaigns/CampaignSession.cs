@@ -8,10 +8,8 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -61,14 +59,9 @@ internal static class CampaignSession
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.OnSignal = again => output.WriteLine(again ? "Aborting." : Stopping);
 
-        // Before it was resumed, the campaign may have had another base.
-        File.Delete(Path.Combine(folder.Root, CostReport.FileName));
+        StageResults.DeleteStale(folder.Root, comparesAnswers: stages.Exists(stage => stage is AnswersStage));
         if (order.Against is null)
             ComparisonFile.WriteAll(folder.Root, []);
-        if (Path.Combine(folder.Root, LivesResult.Name, TwinReport.FileName) is var lives && File.Exists(lives))
-            File.Delete(lives);
-        if (!stages.Exists(stage => stage is AnswersStage))
-            File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
 
         var context = new StageContext(order, folder, output, signals) { Journal = journal, Runs = new(campaign, []) };
         await context.RunAsync(stages);

@@ -64,7 +64,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             orderby file.Rounds
             select (Issue: issue, File: file)).ToList();
         await context.Output.WriteLineAsync($"sending the request files of fixed bugs ({sent.Count})");
-        await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error, seconds: 30);
+        await using var progress = context.StartProgress();
         var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
         await Parallel.ForAsync(0, sent.Count, new ParallelOptions { MaxDegreeOfParallelism = Clusters }, TestAsync);
         FixedBugs.Write(
@@ -80,8 +80,9 @@ internal sealed class FixedBugsStage : ICampaignStage
             lock (_reporting)
             {
                 results[bug.Id] = bug;
+                context.Activity = $"{results.Count} of {_bugs.Count} tested";
                 context.HasFailed |= bug.Verdict == Verdict.Invalid;
-                foreach (var line in context.Stop.IsCancellationRequested ? [] : bug.ListLines())
+                foreach (var line in context.Stop.IsCancellationRequested ? [] : bug.ListLines().Take(1))
                     (bug.Fails ? context.Output : context.Details).WriteLine($"  {PrintableText.Of(line)}");
             }
         }

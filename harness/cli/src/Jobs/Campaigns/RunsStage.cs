@@ -27,7 +27,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
         var (underWay, launcher) = (new RunUnderWay(folder), new RunLauncher(faults));
         var directed = order.Points is null ? null : new DirectedRuns(order, order.Points, folder);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
-        await using var waiting = Heartbeat.Start("running", Console.Error, seconds: 60);
+        await using var waiting = context.StartProgress(seconds: 60);
         context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
 
         Task<CampaignResult> RunAllAsync(Campaign planned, double share)

@@ -11,6 +11,8 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
 {
     private const int ProgressSeconds = 30;
 
+    private StageProgress? _progress;
+
     public required Journal<CampaignEntry> Journal { get; init; }
 
     public required CampaignResult Runs { get; set; }
@@ -28,6 +30,10 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
     /// <summary>The writer for progress and tables, which pull-request campaigns discard.</summary>
     public TextWriter Details => Order.Kind.IsAboutChange ? TextWriter.Null : Output;
 
+    /// <summary>Prints the current stage's time left and <see cref="Activity"/>, until the result is disposed.</summary>
+    public ITimer StartProgress(int seconds = ProgressSeconds) =>
+        Heartbeat.Start(elapsed => _progress!.Format(elapsed, Activity), Console.Error, seconds);
+
     /// <summary>
     /// Prints an activity and starts a heartbeat if <see cref="Details"/> is suppressed; otherwise returns null.
     /// </summary>
@@ -36,18 +42,19 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
         if (!Order.Kind.IsAboutChange)
             return null;
         Output.WriteLine(activity);
-        return Heartbeat.Start(activity, Console.Error, ProgressSeconds);
+        return StartProgress();
     }
 
     /// <summary>Returns the candidate, such that what its scripted clusters execute counts for the campaign.</summary>
     public RunSubject CountPointsOf(RunSubject candidate) => candidate with { PointsFolder = Folder.Root };
 
     /// <summary>Runs the stages in order, recording those skipped after a failure.</summary>
-    public async Task RunAsync(IEnumerable<ICampaignStage> stages)
+    public async Task RunAsync(IReadOnlyList<ICampaignStage> stages)
     {
         var (skipped, overdue) = (new List<string>(), new List<string>());
-        foreach (var stage in stages)
+        foreach (var (at, stage) in stages.Index())
         {
+            _progress = new(stages, at);
             if ((HasFailed && Order.FailsFast) || (SkipsRepeats && stage.IsSkippedAfterFailure))
                 skipped.Add(stage.Name);
             else
@@ -59,6 +66,8 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
 
         async Task RunInTimeAsync(ICampaignStage stage)
         {
+            if (stages.Count > 1 && !Signals.Stop.IsCancellationRequested && _progress!.FormatStart() is { } start)
+                await Output.WriteLineAsync(start);
             var deadline = new Deadline($"the stage \"{stage.Name}\"", stage.Limit)
             {
                 FindAwaited = () => Activity is null ? null : $"the end of \"{ErrorLine.Of(Activity)}\"",

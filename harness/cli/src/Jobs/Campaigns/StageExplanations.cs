@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
@@ -26,7 +27,8 @@ internal static class StageExplanations
         var stored = Read(new CampaignFolder(folder, IsResumed: true));
         var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
         var answers = new[] { stored.Lives, stored.Twins }.OfType<TwinReport>()
-            .SelectMany(report => new AnswersResult(report).ListFailures(node: null));
+            .SelectMany(report => new TwinItems(report).List())
+            .Where(item => item.Tone == Tone.Bad);
         return
         [
             .. from bug in stored.FixedBugs ?? []
@@ -34,7 +36,7 @@ internal static class StageExplanations
                let issue = files.Issues.Find(one => one.Id == bug.Id)
                let entry = issue is null ? "" : $"\n\n{IssueReport.Format(issue, files)}"
                select Format(bug.Title, bug.ListLines()) + entry,
-            .. answers.Select(item => Format(item.Text, item.ListDetails())),
+            .. answers.Select(item => Format(item.Text, ItemText.Format(item, isWhole: true))),
         ];
     }
 

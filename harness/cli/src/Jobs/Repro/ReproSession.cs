@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
@@ -18,6 +19,9 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     public string Mark { get; init; } = "";
 
     public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
+
+    /// <summary>The options that name the tested build and the known issues, for a printed command.</summary>
+    public IReadOnlyList<string> BuildOptions { get; init; } = [];
 
     public static string Round(TimeSpan time) => $"about {Math.Max(1, (int)Math.Round(time.TotalMinutes))} min";
 
@@ -56,7 +60,12 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             .CountBy(row => NameStatus(row.Issue, row.Result), StringComparer.Ordinal)
             .Select(same => $"{same.Value} {same.Key}");
         Print(["", .. ColumnText.Fit(["id", "harm", "result", ""], cells), ""]);
-        Print($"{string.Join(", ", counts)}.{Mark}");
+        var failed = rows.FindAll(row => row.Result.Verdict != Verdict.Valid && row.Issue.CanBeReproduced)
+            .Where(row => !IsOpenBug(row.Issue)).OrderBy(row => row.Result.Verdict).ToList();
+        foreach (var (issue, result) in failed)
+            Print([$"{Name(issue, result)}: {result.Reason}", .. ListProof(issue, result), ""]);
+        var names = failed.Where(row => row.Result.Verdict == Verdict.Invalid).Select(row => Name(row.Issue, row.Result));
+        End((names.Any() ? $"FAIL: {string.Join(", ", names)}; " : "") + string.Join(", ", counts));
         return rows.Where(row => row.Issue.CanBeReproduced).Max(row => (Verdict?)row.Result.Verdict)
             ?? Verdict.Unknown;
     }
@@ -89,8 +98,6 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         }
 
         PrintWrapped($"  {NameStatus(issue, result)}: {result.Reason}");
-        if (result.Verdict != Verdict.Valid && !IsOpenBug(issue))
-            Print(Indent(result));
         return result;
     }
 
@@ -103,9 +110,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         Print([.. Indent(result), ""]);
         if (result.ShowsBug)
             Print(issue.Source.Select(place => $"Look at: {place}"));
-        var isBack = result.ShowsBug && Known.Dropped.Contains(issue.Id);
-        var subject = isBack ? $"{issue.Id} is back" : issue.Id;
-        End($"{NameStatus(issue, result).ToUpperInvariant()}: {subject}: {result.Reason}");
+        End($"{NameStatus(issue, result).ToUpperInvariant()}: {Name(issue, result)}: {result.Reason}");
         return result.Verdict;
     }
 
@@ -118,6 +123,16 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         Verdict.Invalid => "fail",
         _ => "unknown",
     };
+
+    private string Name(KnownIssue issue, ReproResult result) =>
+        result.ShowsBug && Known.Dropped.Contains(issue.Id) ? $"{issue.Id} is back" : issue.Id;
+
+    private IEnumerable<string> ListProof(KnownIssue issue, ReproResult result) =>
+    [
+        .. Indent(result),
+        .. result.ShowsBug ? issue.Source.Select(place => $"  Look at: {place}") : [],
+        $"  replay: {ShellWords.Join([Executable.Name, "repro", issue.Id, .. BuildOptions])}",
+    ];
 
     private bool IsOpenBug(KnownIssue issue) => !PlainReproductions.Includes(issue) && !Known.Dropped.Contains(issue.Id);
 

@@ -84,7 +84,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
         var model = OtherBugs is null || file.Rows.Exists(row => row.IsExact) ? null : new RoundModel(space, OtherBugs);
         foreach (var row in file.DrawRound(round))
         {
-            lines.Add($"> {RequestRow.Fill(row.Text, space)}");
+            var step = LifeRowText.DescribeStep(row);
+            lines.Add($"> {step ?? RequestRow.Fill(row.Text, space)}");
             var began = _clock.Elapsed;
             var sent = await host.SendAsync(row, space, stop);
 
@@ -102,6 +103,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
                 break;
             if (row.Check(reply, space) is not Verdict.Valid and var verdict)
             {
+                if (step is not null && LifeRowText.DescribeViolations(row, reply) is { } broken)
+                    return broken with { Details = [.. Shorten(lines), .. broken.Details] };
                 return verdict == Verdict.Invalid
                     ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
                     : End(verdict, "a request failed", Format(reply));
@@ -111,7 +114,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             if (model is not null && sent.Sides is [[{ IsServerError: true }]] && row.Right is [] or [AnyError])
                 return End(Verdict.Unknown, "a request failed", Format(reply));
             model?.Add(sent, began, _clock.Elapsed);
-            if (row.Sides is not [[{ IsSleep: true }]])
+            if (step is null && row.Sides is not [[{ IsSleep: true }]])
                 lines.Add($"  {TextLayout.Clip(Format(reply))}");
 
             ReproResult End(Verdict outcome, string reason, string actual) => new(outcome, reason)

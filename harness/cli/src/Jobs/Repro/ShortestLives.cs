@@ -42,7 +42,13 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
             foreach (var violation in outcome[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
             {
                 var text = LifeViolations.Describe(violation);
-                List<string> details = [.. life.Describe(), .. outcome.Evidence.Lines];
+                List<string> details =
+                [
+                    .. life.Describe().Select(step => $"> {step}"),
+                    "  expected: no violation",
+                    $"  actual:   {text}",
+                    .. outcome.Evidence.Lines.Select(line => $"  {line}"),
+                ];
                 if (LifeBugs.Find([issue], life, violation) is not null)
                     return new(Verdict.Invalid, text) { Details = details };
                 other ??= new(Verdict.Unknown, $"its life has another violation: {text}") { Details = details };

@@ -28,7 +28,7 @@ internal static class CataloguePages
         A fault counts as tested only if its effect was observed: see [coverage.md](coverage.md). Parameters are set in
         [plans](formats.md#planjson) and [scenario files](scenario-files.md). `elastickv-jepsen doctor` reports what this
         machine cannot inject. The last column names a planted defect that the fault brings out; "(mock)" stands
-        for a bug in a mock server of the suite's own tests.
+        for a bug in a mock server of the suite's own tests. A classic plan has an "opt-in" fault only if you name it.
 
         {string.Join("\n\n", faults.GroupBy(fault => fault.Group, StringComparer.Ordinal).Select(FormatGroup))}
 
@@ -49,7 +49,8 @@ internal static class CataloguePages
         `elastickv-jepsen defects`, runs that defect in its scenario. `D-nn` and `H-nn` are explained in the
         [specification](encryption.md#14-defects-and-hazards).
 
-        A scenario has three nodes and the workload `registers`, unless its entry names others.
+        A scenario has three nodes and the workload `registers`, unless its entry names others. If encryption
+        is optional, it also runs with `--no-encryption`.
 
         ## Expected in every scenario
 
@@ -85,7 +86,7 @@ internal static class CataloguePages
     private static IEnumerable<string> ListLimits(Fault fault)
     {
         if (fault.OnlyByName)
-            yield return "In a classic plan only when named.";
+            yield return "Opt-in.";
         if (fault.Traits.HasFlag(FaultTraits.DrawnLast))
             yield return "In the nightly, not in the gate.";
         if (fault.After is { } step)
@@ -115,9 +116,9 @@ internal static class CataloguePages
             scenario.Summary,
             "",
             .. scenario.Expects.Select(expected => $"- Expects: {expected.Text} ({Code(expected.Checkers)})"),
-            $"- {nodes}{workloads}Faults: {(settings.Faults.IsEmpty ? "none" : Code(settings.Faults))}.",
+            $"- {nodes}{workloads}Faults: {(settings.Faults.IsEmpty ? "none" : Code(settings.Faults))}."
+                + (scenario.NeedsEncryption ? "" : " Encryption optional."),
             .. scenario.Ids.IsEmpty ? [] : (string[])[$"- Can show: {string.Join(", ", scenario.Ids)}."],
-            .. scenario.NeedsEncryption ? [] : (string[])["- Also runs with `--no-encryption`."],
         ];
         return string.Join('\n', lines);
     }

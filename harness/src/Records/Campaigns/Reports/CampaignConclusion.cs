@@ -5,12 +5,16 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>
-/// Formats a campaign's final console summary: at most 25 lines before wrapping, ending with the advice and verdict.
+/// Formats a campaign's final console summary: the first failure in full, the others as far as they fit in 36 lines,
+/// and last the advice and verdict.
 /// </summary>
 public static class CampaignConclusion
 {
-    private const int MaxLines = 25;
+    private const int MaxLines = 36;
     private const int MaxNames = 6;
+
+    /// <summary>The problems that are named even if the first one's details have filled the screen.</summary>
+    private const int MinTitles = 4;
 
     /// <summary>The maximum number of lines in each list after the causes.</summary>
     private const int MaxListLines = 3;
@@ -37,8 +41,9 @@ public static class CampaignConclusion
             .Select(line => $"{line}\n"));
     }
 
-    /// <summary>Checks whether a line holds a command or path, which must not be wrapped.</summary>
-    private static bool MustNotWrap(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "list:" or "Details:"
+    /// <summary>Checks whether a line holds a command, a path or a line to copy, which must not be wrapped.</summary>
+    private static bool MustNotWrap(string line) => line.StartsWith("     ", StringComparison.Ordinal)
+        || line.TrimStart().Split(' ')[0] is "replay:" or "list:" or "logs" or "Details:"
         || line.Contains("--allow-skip", StringComparison.Ordinal);
 
     private static IEnumerable<string> Advise(CampaignDocument document)
@@ -52,7 +57,8 @@ public static class CampaignConclusion
     }
 
     /// <summary>
-    /// Formats problems within a line budget. The first always includes details; the others only if space allows.
+    /// Formats problems within a line budget. The first always includes details; others of its severity if space
+    /// allows.
     /// </summary>
     private static List<string> ListProblems(List<ReportItem> problems, int room)
     {
@@ -60,9 +66,10 @@ public static class CampaignConclusion
         foreach (var (index, item) in problems.Index())
         {
             var (left, details) = (problems.Count - index, item.ListDetails().ToList());
-            if (index > 0 && left > 1 && lines.Count + 1 >= room)
+            if (index >= MinTitles && left > 1 && lines.Count + 1 >= room)
                 return [.. lines, $"... and {left} more in the report"];
-            var isDetailed = index == 0 || lines.Count + details.Count + left <= room;
+            var isDetailed = index == 0
+                || (item.Tone == problems[0].Tone && lines.Count + details.Count + left <= room);
             var label = item.Label == CampaignProblems.Warning ? "Warning" : "Unknown";
             lines.Add(item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{label}: {item.Text}");
             lines.AddRange(isDetailed ? details : []);

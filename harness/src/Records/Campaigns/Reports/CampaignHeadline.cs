@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -56,9 +57,14 @@ internal static class CampaignHeadline
             return "worse than the base build";
         if (causes.Any(cause => cause.Compared is not null) && result.Verdict != Verdict.Invalid)
             return result.Verdict == Verdict.Valid ? "no worse than the base build" : null;
-        if (causes.Count(cause => cause is { IsKnown: false, IsWarning: false, Cause.Unfixed.IsEmpty: true })
-            is > 0 and var count)
-            return result.Verdict == Verdict.Invalid ? Plural(count, "new cause") : null;
+        if (causes.RemoveAll(cause => cause is not { IsKnown: false, IsWarning: false, Cause.Unfixed.IsEmpty: true })
+            is [_, ..] fresh)
+        {
+            var count = CampaignProblems.CountBugs(
+                result, fresh.Where(cause => cause.Compared is null or { Verdict: Verdict.Invalid }));
+            return result.Verdict == Verdict.Invalid && count > 0 ? Plural(count, "new cause") : null;
+        }
+
         if (causes.IsEmpty || causes.Any(cause => cause.IsWarning) || outcomes.Contains(OutcomeReason.NewCause)
             || result.StageReports.Exists(stage => stage.Verdict == Verdict.Invalid))
             return null;

@@ -1,7 +1,5 @@
-using System.Net;
-using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using static Elastickv.Jepsen.Harness.Records.Campaigns.Reports.ItemHtml;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -83,36 +81,10 @@ internal static class CampaignPage
     /// </summary>
     private static string Format(ReportSection section, string page)
     {
-        var items = section.Items.Select(item => Format(item, page));
+        var items = section.Items.Select(item => ItemHtml.Format(item, page));
         var body = Element("p", "lead", section.Lead) + $"<ul id=\"{section.Id}-list\">{string.Join('\n', items)}</ul>";
         return section.IsFolded
             ? $"<details id=\"{section.Id}\"><summary>{Escape(section.Title)}</summary>{body}</details>"
             : $"<section id=\"{section.Id}\"><h2>{Escape(section.Title)}</h2>{body}</section>";
     }
-
-    private static string Format(ReportItem item, string page) =>
-        (item.Id is null ? "<li>" : $"<li id=\"{Escape(item.Id)}\">")
-        + (item.Label is "" ? "" : $"<span class=\"label {item.Tone}\">{Link(item.Label, item, page)}</span>")
-        + "<div><p class=\"text\">"
-        + (item.Link is null ? Escape(item.Text) : $"<a href=\"{Escape(item.Link)}\">{Escape(item.Text)}</a>")
-        + "</p>"
-        + Element("p", "meaning", item.Meaning)
-        + string.Concat(item.Notes.Select(note => $"<p class=\"note\">{Link(note, item, page)}</p>"))
-        + Element("pre", "command", item.Command)
-        + "</div></li>";
-
-    private static string Link(string text, ReportItem item, string page)
-    {
-        if (item.Issues.IsEmpty)
-            return Escape(text);
-        var ids = $"(?<=^| )(?<id>{string.Join('|', item.Issues.Select(Regex.Escape))})(?=[:,]| ·|$)";
-        var parts = Regex.Split(text, ids, RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1));
-        return string.Concat(parts.Select((part, at) =>
-            at % 2 == 0 ? Escape(part) : $"<a href=\"{page}#{BugSections.Anchor(part)}\">{Escape(part)}</a>"));
-    }
-
-    private static string Element(string tag, string classes, string? text) =>
-        string.IsNullOrEmpty(text) ? "" : $"<{tag} class=\"{classes}\">{Escape(text)}</{tag}>";
-
-    private static string Escape(string text) => WebUtility.HtmlEncode(PrintableText.Of(text));
 }

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -14,20 +15,29 @@ public static class CampaignSummary
         var hasBuild = !result.Campaign.Tested.Subjects.IsEmpty;
         if (hasBuild)
             lines.Add($"{document.Question} {document.Answer.Title}. {document.Answer.Reason}".TrimEnd());
-        foreach (var item in result.StageReports.SelectMany(stage => stage.Problems))
-            lines.AddRange(["", $"{item.Label}: {item.Text}", .. item.ListDetails()]);
-        var causes = CampaignCause.Of(result).Index()
-            .ToLookup(one => one.Item.IsWarning || CampaignProblems.Counts(one.Item, result.Campaign));
-        lines.AddRange(causes[true].SelectMany(Format));
+        foreach (var (index, item) in document.Problems.Index())
+        {
+            var title = item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{item.Label}: {item.Text}";
+            lines.AddRange(["", .. ItemText.FormatWhole(title, item)]);
+        }
+
         if (hasBuild)
             lines.AddRange(Format(document.Tested));
         if (hasBuild && document is { IsAboutRelease: true, Harms: var harms })
         {
-            lines.AddRange([.. Format(harms with { Title = $"{harms.Title} {harms.Lead}" }), .. Format(document.Disk)]);
+            lines.AddRange(Format(harms with { Title = $"{harms.Title} {harms.Lead}", Lead = null }));
+            lines.AddRange(Format(document.Disk));
             lines.AddRange(["", .. PromiseReport.FormatLine(result)]);
         }
 
-        lines.AddRange(causes[false].SelectMany(Format));
+        lines.AddRange(CampaignCause.Of(result)
+            .Where(cause => !cause.IsWarning && !CampaignProblems.Counts(cause, result.Campaign))
+            .Select(CampaignProblems.Describe)
+            .SelectMany(item => ItemText.FormatWhole($"accepted: {item.Text}", item).Prepend("")));
+        if (result.StageReports.Select(stage => stage.Summary).OfType<string>().ToList() is [_, ..] summaries)
+            lines.AddRange(["", .. summaries]);
+        lines.AddRange(result.StageReports.SelectMany(stage => stage.Sections).Where(section => !section.IsEmpty)
+            .SelectMany(Format));
         foreach (var (title, items) in SummarySections.Of(result))
             lines.AddRange(["", title, .. items.Select(item => $"  {item}")]);
         if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
@@ -35,16 +45,15 @@ public static class CampaignSummary
         return string.Concat(lines.Select(line => $"{PrintableText.Of(line)}\n"));
     }
 
-    private static IEnumerable<string> Format((int Index, CampaignCause Cause) found) =>
+    private static IEnumerable<string> Format(ReportSection section) =>
     [
         "",
-        $"{found.Index + 1}. {found.Cause.Title}",
-        .. CampaignProblems.Describe(found.Cause).ListDetails(),
-        $"   run:    {found.Cause.Quickest.Entry.Folder}",
+        section.Title,
+        .. section.Lead is null ? [] : (string[])[$"  {section.Lead}"],
+        .. section.Items
+            .SelectMany(item => ItemText.FormatWhole(item.Label is "" ? item.Text : $"{item.Label}: {item.Text}", item))
+            .Select(line => $"  {line}"),
     ];
-
-    private static IEnumerable<string> Format(ReportSection section) =>
-        ["", section.Title, .. section.Items.Select(item => $"  {item.Label}: {item.Text}")];
 
     private static IEnumerable<string> Align(List<string[]> rows) => rows.Select(row =>
         string.Concat(row.Select((cell, column) => $"  {cell.PadRight(rows.Max(other => other[column].Length))}")).TrimEnd());

@@ -193,11 +193,18 @@ public static class JUnitReport
     {
         const int MaxFindings = 20;
         var findings = string.Join('\n', answer.Findings.Take(MaxFindings).Select(finding => ShortText.Of(finding.Message)));
+        var causes =
+            from cause in outcome.Judgement!.Causes
+            where cause.Parts.Any(part => part.Checker == answer.Checker)
+            orderby cause.Known is not null
+            let item = CauseProof.Describe(cause)
+            select string.Concat(ItemText.FormatWhole(item.Text, item).Select(line => $"{line}\n"));
         return new XElement(
             kind,
             new XAttribute("type", answer.Findings.FirstOrDefault()?.Kind ?? VerdictName.Of(answer.Verdict)),
             new XAttribute("message", SanitizeXml(OutcomeText.Reason(outcome))),
-            SanitizeXml($"{findings}\nreplay: {outcome.Run.Command}\nrun: {outcome.Entry.Folder}"));
+            SanitizeXml(string.Concat(causes.Take(MaxFindings))
+                + $"{findings}\nreplay: {outcome.Run.Command}\nrun: {outcome.Entry.Folder}"));
     }
 
     private static XElement Error(CampaignOutcome outcome) =>

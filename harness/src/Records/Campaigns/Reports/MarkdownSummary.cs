@@ -3,6 +3,7 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Situations;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -41,19 +42,44 @@ public static class MarkdownSummary
     private static string Format(ReportSection section)
     {
         var body = $"{Escape(section.Lead ?? "")}\n\n{string.Join('\n', section.Items.Select(Format))}".Trim('\n');
-        return section.IsFolded
-            ? $"<details><summary>{section.Title}</summary>\n\n{body}\n\n</details>"
-            : $"### {section.Title}\n\n{body}";
+        return section.IsFolded ? Fold(section.Title, body) : $"### {section.Title}\n\n{body}";
     }
 
     private static string Format(ReportItem item)
     {
+        if (item is { Contrast: not null } or { Steps.IsEmpty: false })
+            return FormatFailure(item);
         var lines = item.Notes.Prepend(item.Meaning).Prepend(item.Text).OfType<string>().Select(Escape);
         var text = (item.Label.Length == 0 ? "" : $"**{Escape(item.Label)}:** ")
             + string.Join("<br>", lines)
             + (item.Link is null ? "" : $" <{item.Link}>");
         return item.Command is null ? $"- {text}" : $"{text}\n\n    {PrintableText.Of(item.Command)}\n";
     }
+
+    private static string FormatFailure(ReportItem item)
+    {
+        string?[] paragraphs =
+        [
+            $"**{Escape(item.Label)}:** {Escape(item.Text)}",
+            Block(ItemText.ListProof(item with { Symptoms = [] }, isWhole: false)),
+            item.Command is null ? null : $"    {PrintableText.Of(item.Command)}",
+            item.Symptoms.IsEmpty ? null : Fold(item.SymptomsTitle, Block(item.Symptoms.Select(one => one.Text))),
+            .. item.ListRemedies().Select(remedy =>
+                Fold("To accept it", $"{Escape(remedy.Advice)}:\n\n{Block(remedy.Lines)}")),
+        ];
+        return $"\n{string.Join("\n\n", paragraphs.OfType<string>())}\n";
+    }
+
+    /// <summary>Formats a code block in HTML, so that a node's markup is inert whatever reads the file.</summary>
+    private static string Block(IEnumerable<string> lines)
+    {
+        var text = string.Join('\n', lines.Select(PrintableText.Of))
+            .Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal);
+        return $"<pre>\n{text}\n</pre>";
+    }
+
+    private static string Fold(string title, string body) =>
+        $"<details><summary>{title}</summary>\n\n{body}\n\n</details>";
 
     private static void AppendMatrix(StringBuilder text, SituationMatrix matrix)
     {

@@ -9,10 +9,8 @@ internal static class SummarySections
     {
         (string Title, List<string> Lines)[] sections =
         [
-            .. result.StageReports.SelectMany(stage => stage.Lists),
             .. ListChanges(result, isBrief: false),
             ("Not tested", [.. GapText.Lines(result)]),
-            .. ListUndecided(result),
             .. ListUnattempted(result),
             .. ListNotes(result),
             ("Merged from", [.. result.Sources.Select(source => $"shard {source.Shard}: {source.Folder}")]),
@@ -49,19 +47,4 @@ internal static class SummarySections
         ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
         ("Not possible on this machine", [.. result.Campaign.Impossible]),
     ];
-
-    private static IEnumerable<(string Title, List<string> Lines)> ListUndecided(CampaignResult result)
-    {
-        var nextSteps =
-            from run in result.Undecided
-            from reason in UnknownReason.FindAll(run.Outcome).Take(1)
-            group run.Run.Id by reason.Next into same
-            select $"{ShortText.Of(string.Join(", ", same))}: {same.Key}";
-        return
-        [
-            ("Incomplete", [.. result.Incomplete]),
-            ("Unknown", [.. result.Undecided.Select(run => $"{OutcomeText.Describe(run)}; replay: {run.Run.Command}")]),
-            ("Next steps", [.. nextSteps]),
-        ];
-    }
 }

@@ -1,8 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
-using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
@@ -10,21 +9,33 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 /// <summary>The result of a campaign's differential test.</summary>
 internal sealed record AnswersResult(TwinReport Twins) : IStageResult
 {
-    private const int MaxRequests = 3;
+    public static AnswersResult? Read(string folder) => TwinReport.Read(folder) is { } twins ? new(twins) : null;
 
-    public StageReport Describe(CampaignResult result)
+    public static void Delete(string folder)
+    {
+        if (Directory.Exists(folder))
+            File.Delete(Path.Combine(folder, TwinReport.FileName));
+    }
+
+    public StageReport Describe(CampaignResult result) => Describe(
+        result,
+        ("twins", "same-answers", "Answers"),
+        $"Two clusters got the same requests, of seed {Twins.Seed}: {Twins.Describe()}.");
+
+    /// <param name="names">The names of the JUnit suite and JSON field, of the JUnit case, and of the section.</param>
+    public StageReport Describe(CampaignResult result, (string Suite, string Case, string Title) names, string? lead)
     {
         var text = Twins.Describe();
-        return new("twins", [new("same-answers", Twins.Verdict, text) { Details = Twins.ListDetails() }])
+        var items = new TwinItems(Twins, result.Campaign.Tested.Subjects.FirstOrDefault()).List()
+            .ToLookup(item => item.Tone == Tone.Bad);
+        var details = items[true].SelectMany(item => ItemText.FormatWhole(item.Text, item)).Concat(Twins.ListScope());
+        return new(names.Suite, [new(names.Case, Twins.Verdict, text) { Details = details }])
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
-            Summary = Twins.Verdict == Verdict.Valid ? $"Answers: {text}." : null,
-            Problems = Twins.Verdict == Verdict.Unknown
-                ? [ReportItem.Problem(Verdict.Unknown, text)]
-                : ListFailures(result.Campaign.Tested.Subjects.FirstOrDefault()),
-            Sections = TwinSections.List(Twins),
-            Lists = [("Answers", [text, .. Twins.ListDetails()])],
-            Fields = [("twins", Twins)],
+            Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
+            Problems = Twins.Verdict == Verdict.Unknown ? [ReportItem.Problem(Verdict.Unknown, text)] : items[true],
+            Sections = TwinSections.List(Twins, items[false], names.Title, lead),
+            Fields = [(names.Suite, Twins)],
         };
     }
 
@@ -34,36 +45,13 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             ? this
             : later;
 
+    public IStageResult CopyFiles(string folder) => new AnswersResult(Twins.CopyReproductions(folder));
+
     /// <summary>
-    /// Lists the response differences that fail the test, grouped by cause and replies. Requests whose error changed
-    /// identically are listed once.
+    /// Lists each failure's title and command, to announce it while the campaign runs. The conclusion has the rest.
     /// </summary>
     public IEnumerable<ReportItem> ListFailures(RunSubject? node) =>
-        from one in Twins.Differences.Where(Twins.Fails).OrderBy(one => (one.Like is not null, one.Inside is not null))
-        let isError = one.Candidate.StartsWith("{\"error\":", StringComparison.Ordinal)
-        group one by (one.Baseline, one.Candidate, isError ? null : one.Cause) into same
-        select Describe(same.First(), same.Sum(each => 1 + each.AlsoIn.Length) - 1, node);
-
-    private ReportItem Describe(TwinDifference difference, int more, RunSubject? node)
-    {
-        string[] options = node is null ? [] : [.. ReplayCommand.Options(node with { Previous = null })];
-        var back = difference.Returns is { } id ? $"{id} is back: " : "";
-        var others = more == 0 ? "" : $", and {more} more with the same replies";
-        return ReportItem.Problem(Verdict.Invalid, back + difference.Cause + others) with
-        {
-            Meaning = difference.Wrong is { } reason ? $"This is wrong, because {reason}" : null,
-            Notes =
-            [
-                .. difference.Requests.TakeLast(difference.IsOfLife ? int.MaxValue : MaxRequests)
-                    .Select(request => $"> {ShortText.Of(request)}"),
-                $"{Twins.Baseline}: {difference.Baseline}",
-                $"{Twins.Candidate}: {difference.Candidate}",
-                .. difference.Evidence,
-                .. Twins.FindRemedy(difference) is var (advice, line) ? [$"{advice}: {line}"] : (string[])[],
-            ],
-            Command = difference.ReproductionFile is { } file
-                ? ShellWords.Join(["elastickv-jepsen", "repro", file, .. options])
-                : null,
-        };
-    }
+        from item in new TwinItems(Twins, node).List()
+        where item.Tone == Tone.Bad
+        select ReportItem.Problem(Verdict.Invalid, item.Text) with { Command = item.Command };
 }

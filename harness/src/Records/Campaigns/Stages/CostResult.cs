@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
@@ -13,6 +14,8 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
         { Status: BudgetStatus.Kept } => Verdict.Valid,
         _ => null,
     };
+
+    public static void Delete(string folder) => File.Delete(Path.Combine(folder, CostReport.FileName));
 
     public StageReport Describe(CampaignResult result)
     {
@@ -29,7 +32,6 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
             Clause = Cost.FormatBriefly(),
             Summary = Outcome is null ? $"Cost: {Cost.Describe()}." : null,
             Sections = [section],
-            Lists = [("Cost", Cost.ListLines())],
             Fields = [("cost", Cost)],
         };
         const string Remedy = "To allow this cost, raise its budget with --cost-budget MEASURE=PERCENT.";

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
@@ -24,9 +25,8 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
             Summary = bugs.Count == 0 || failed.Count > 0
                 ? null
                 : $"Fixed bugs: {bugs.Count - untested.Count} tested, and none is back{rest}.",
-            Problems = failed.Select(DescribeProblem),
+            Problems = failed.Select(bug => bug.DescribeProblem()),
             Sections = [new("fixed", "Fixed bugs", [.. bugs.Where(bug => !bug.Fails).Select(DescribeOther)])],
-            Lists = [("Fixed bugs", [.. bugs.SelectMany(bug => bug.ListLines())])],
             Fields = [("fixed-bugs", bugs.Count == 0 ? null : bugs)],
         };
     }
@@ -42,13 +42,6 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
 
     private static StageCheck Check(FixedBug bug) =>
         new(bug.Id, bug.Verdict, bug.Verdict is null ? bug.Reason : bug.Title) { Details = bug.ListLines() };
-
-    private static ReportItem DescribeProblem(FixedBug bug) =>
-        ReportItem.Problem(bug.Verdict!.Value, $"{bug.Title}: {bug.Reason}") with
-        {
-            Notes = [.. bug.Details.TakeLast(3), .. bug.Source.Take(2).Select(place => $"look at: {place}")],
-            Command = bug.Replay,
-        };
 
     private static ReportItem DescribeOther(FixedBug bug) =>
         new(bug.Title, bug.Reason, bug.Verdict is null ? Tone.Plain : Tone.Good);

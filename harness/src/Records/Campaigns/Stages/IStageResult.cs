@@ -7,4 +7,7 @@ internal interface IStageResult
 
     /// <summary>Adds the same stage's result from another shard, or from a later attempt of this one.</summary>
     IStageResult Merge(IStageResult later);
+
+    /// <summary>Copies the files that the stage's reports name to the folder of a merge.</summary>
+    IStageResult CopyFiles(string folder) => this;
 }

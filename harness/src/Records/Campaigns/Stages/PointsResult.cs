@@ -21,7 +21,6 @@ internal sealed record PointsResult(PointReport Points) : IStageResult
             Clause = objection,
             Summary = totals.Count == 0 ? null : string.Join(' ', totals),
             Sections = [.. lists.Select(ReportSection.Of), ReportSection.Of(calls) with { IsFolded = true }],
-            Lists = [.. lists, calls],
             Fields = [("change", Points.Change), ("crash-sweep", Points.Crashes.IsEmpty ? null : Points.Crashes)],
         };
     }

@@ -16,7 +16,6 @@ internal sealed record SkippedStages(ImmutableArray<string> Names) : IStageResul
         new("skipped stages", [.. Names.Select(name => new StageCheck(name, null, "the campaign had already failed"))])
         {
             Summary = $"Skipped after the first failure: {string.Join(", ", Names)}.",
-            Lists = [("Skipped after the first failure", [.. Names])],
             Fields = [("skipped-stages", Names)],
         };
 

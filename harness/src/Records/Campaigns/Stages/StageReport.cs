@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
@@ -24,11 +25,8 @@ internal sealed record StageReport(string Name, ImmutableArray<StageCheck> Check
         init;
     }
 
-    /// <summary>The stage's sections in HTML and Markdown reports.</summary>
+    /// <summary>The stage's sections in the HTML, Markdown and text reports.</summary>
     public IEnumerable<ReportSection> Sections { get; init; } = [];
-
-    /// <summary>The stage's details in <c>summary.txt</c>.</summary>
-    public IEnumerable<(string Title, List<string> Lines)> Lists { get; init; } = [];
 
     /// <summary>The stage's fields in <c>verdict.json</c>. Nulls are omitted.</summary>
     public IEnumerable<(string Name, object? Value)> Fields { get; init; } = [];

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Points;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
@@ -11,7 +10,7 @@ internal static class StageResults
     [
         folder => new FixedBugsResult(FixedBugs.Read(folder)),
         LivesResult.Read,
-        folder => TwinReport.Read(folder) is { } twins ? new AnswersResult(twins) : null,
+        AnswersResult.Read,
         folder => PointReport.Read(folder) is { } points ? new PointsResult(points) : null,
         folder => CostReport.Read(folder) is { } cost ? new CostResult(cost) : null,
         SkippedStages.Read,
@@ -20,6 +19,16 @@ internal static class StageResults
 
     public static ImmutableArray<IStageResult> Read(string folder) =>
         [.. Readers.Select(read => read(folder)).OfType<IStageResult>()];
+
+    /// <summary>Deletes what a resumed campaign measures again, since it may have had another base before.</summary>
+    /// <param name="comparesAnswers">Whether a stage will renew the answers or decide to keep them.</param>
+    public static void DeleteStale(string folder, bool comparesAnswers)
+    {
+        CostResult.Delete(folder);
+        LivesResult.Delete(folder);
+        if (!comparesAnswers)
+            AnswersResult.Delete(folder);
+    }
 
     public static ImmutableArray<IStageResult> Merge(IEnumerable<IStageResult> results) =>
         [.. results.GroupBy(one => one.GetType()).Select(same => same.Aggregate((sum, later) => sum.Merge(later)))];

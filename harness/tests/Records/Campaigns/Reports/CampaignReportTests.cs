@@ -32,9 +32,10 @@ internal sealed class CampaignReportTests
         [
             "INVALID: 1 new cause; 5 runs (2 invalid, 1 valid, 1 unknown, 1 not tested).",
             "1. an older value was served after a newer one, in 2 runs",
-            "   quick proof",
+            "   actual: quick proof",
             "   replay: elastickv-jepsen scenario reset --seed 8",
-            "  broken registers process seed 1: the suite failed: no room; replay: elastickv-jepsen scenario broken --seed 1",
+            "unknown: broken registers process seed 1: the suite failed: no room",
+            "   replay: elastickv-jepsen scenario broken --seed 1",
             "  left registers process seed 1",
             "  clock-jump: no stub",
         ]));
@@ -44,7 +45,7 @@ internal sealed class CampaignReportTests
         Assert.That(CampaignSummary.Of(new CampaignResult(new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])), Is.EqualTo("VALID: 1 run (1 valid).\n"));
 
     [Test]
-    public void The_conclusion_has_at_most_25_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
+    public void The_conclusion_has_at_most_36_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
     {
         var runs = Enumerable.Range(0, 60).Select(number => CampaignSample.Run($"s{number}")).ToList();
         var outcomes = runs.Take(50).Select((run, number) => CampaignSample.Outcome(run, Verdict.Unknown) with
@@ -55,7 +56,7 @@ internal sealed class CampaignReportTests
 
         var lines = CampaignConclusion.Of(result, "folder").TrimEnd().Split('\n');
 
-        Assert.That(lines, Has.Length.AtMost(25).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
+        Assert.That(lines, Has.Length.AtMost(36).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
         Assert.That(lines[^1], Does.StartWith($"INVALID: {causes} new cause").And.Contain($"60 runs ({causes} invalid"));
         Assert.That(
             lines.Any(line => line.StartsWith($"{causes}. ", StringComparison.Ordinal)), Is.EqualTo(causes < 40));
@@ -133,7 +134,7 @@ internal sealed class CampaignReportTests
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));
 
-        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new cause; 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
+        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new cause; 1 run").And.Contains("<pre>\nactual: slow | &lt;b>proof&lt;/b>\n").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }
 
     private static XElement ReadJUnit()

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -61,12 +62,9 @@ internal static class BugSections
         new(id, $"{CampaignHeadline.Plural(items.Count, "known issue")} {what}", [.. items]) { IsFolded = true };
 
     private static ReportItem Describe(CampaignCause cause) =>
-        CampaignProblems.Describe(cause) with
+        new("in the base", cause.Title, Tone.Warning)
         {
-            Label = "in the base",
-            Tone = Tone.Warning,
             Notes = [cause.Evidence, $"Run {OutcomeText.FormatLocation(cause.Quickest)}"],
-            Meaning = null,
             Command = OutcomeText.PortableReplay(cause.Quickest),
         };
 }

@@ -58,8 +58,7 @@ internal sealed class CampaignDocument(CampaignResult result)
     public IEnumerable<ReportSection> ListProblems() =>
         from problem in Problems.Index()
         let item = problem.Item
-        let command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory)
-        group item with { Id = $"problem-{problem.Index + 1}", Command = command }
+        group MakePortable(item) with { Id = $"problem-{problem.Index + 1}" }
             by (item.Tone, IsWarning: item.Label == CampaignProblems.Warning) into same
         select same.Key.Tone == Tone.Bad ? new ReportSection("failed", "What failed", [.. same])
             : same.Key.IsWarning ? new ReportSection("warnings", "New, but accepted as rare", [.. same])
@@ -76,7 +75,8 @@ internal sealed class CampaignDocument(CampaignResult result)
         [
             .. IsAboutRelease ? PromiseSections.List(Campaign, Promises) : [Tested],
             BugSections.DescribeShared(result),
-            .. result.StageReports.SelectMany(stage => stage.Sections),
+            .. result.StageReports.SelectMany(stage => stage.Sections)
+                .Select(section => section with { Items = [.. section.Items.Select(MakePortable)] }),
             .. SummarySections.ListChanges(result, isBrief: true).Select(ReportSection.Of),
             new("untested", "Not tested", [.. gaps.Where(gap => !gap.IsWaived).Select(Describe)])
             {
@@ -110,6 +110,13 @@ internal sealed class CampaignDocument(CampaignResult result)
         else if (Promises.RemoveAll(row => !Campaign.RequiredPromises.Contains(row.Promise.Id)) is [_, ..] required)
             yield return ("Required", string.Join(' ', required.Select(row => row.Promise.Text)));
     }
+
+    private static ReportItem MakePortable(ReportItem item) => item with
+    {
+        Command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory),
+        Files = item.Files is null ? null : PortableCommand.FormatPath(item.Files, Environment.CurrentDirectory),
+        Symptoms = [.. item.Symptoms.Select(MakePortable)],
+    };
 
     private static ReportItem Describe(CampaignGap gap) => new(
         UntestedSection.Word(gap.Item.Reason),

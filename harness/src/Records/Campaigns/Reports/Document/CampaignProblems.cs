@@ -21,10 +21,8 @@ internal static class CampaignProblems
         var promises = PromiseRow.ListUnmet(result).Select(row => ReportItem.Problem(
             row.IsBroken ? Verdict.Invalid : Verdict.Unknown,
             $"the required promise {row.Promise.Id} is {row.Label}: {row.Promise.Risk}"));
-        ReportItem[] all =
+        ReportItem[] others =
         [
-            .. result.StageReports.SelectMany(stage => stage.Problems),
-            .. causes.Select(Describe),
             .. CampaignCause.Of(result).Where(cause => cause.IsWarning)
                 .Select(cause => Describe(cause) with { Label = Warning, Tone = Tone.Warning }),
             .. counts,
@@ -32,7 +30,15 @@ internal static class CampaignProblems
             .. result.Undecided.Select(Describe),
             .. result.Incomplete.Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
         ];
-        return [.. all.OrderByDescending(item => item.Tone)];
+        var bugs = Group([.. result.StageReports.SelectMany(stage => stage.Problems)], causes.Select(Describe));
+        return [.. bugs.Concat(others).OrderByDescending(item => item.Tone)];
+    }
+
+    /// <summary>Counts the new causes of the runs, without those that are symptoms of another failure.</summary>
+    public static int CountBugs(CampaignResult result, IEnumerable<CampaignCause> causes)
+    {
+        var others = result.StageReports.SelectMany(stage => stage.Problems).ToList();
+        return Group(others, causes.Select(Describe)).Count - others.Count;
     }
 
     /// <summary>
@@ -43,20 +49,46 @@ internal static class CampaignProblems
         cause.Compared is { } compared ? compared.Verdict != Verdict.Valid
         : !cause.IsWarning && !(cause.IsKnown && campaign.AcceptsKnown);
 
-    public static ReportItem Describe(CampaignCause cause) =>
-        ReportItem.Problem(cause.Compared?.Verdict ?? cause.Quickest.Verdict, cause.Title) with
+    public static ReportItem Describe(CampaignCause cause)
+    {
+        var rated = ReportItem.Problem(cause.Compared?.Verdict ?? cause.Quickest.Verdict, cause.Title);
+        return CauseProof.Describe(cause.Cause) with
         {
-            Meaning = $"Run {OutcomeText.FormatLocation(cause.Quickest)}.",
-            Notes = cause.SeenOnce is { } seen
-                ? [cause.Evidence, .. RareViolation.Advise(seen, cause.Quickest.Entry.Folder!)]
-                : [cause.Evidence],
+            Label = rated.Label,
+            Text = rated.Text,
+            Tone = rated.Tone,
+            Files = cause.Quickest.Entry.Folder,
+            Meaning = NameShard(cause.Quickest),
+            Notes = cause.SeenOnce is { } seen ? [.. RareViolation.Advise(seen, cause.Quickest.Entry.Folder!)] : [],
             Command = cause.Quickest.Run.Command,
         };
+    }
+
+    /// <summary>Adds each cause to the first failure with the same wrong command, or else to the list.</summary>
+    private static List<ReportItem> Group(List<ReportItem> failures, IEnumerable<ReportItem> causes)
+    {
+        List<ReportItem> bugs = [.. failures];
+        foreach (var cause in causes)
+        {
+            var at = bugs.FindIndex(bug =>
+                bug.Tone >= cause.Tone && bug.WrongCommands.Intersect(cause.WrongCommands, StringComparer.Ordinal).Any());
+            if (at < 0)
+                bugs.Add(cause);
+            else
+                bugs[at] = bugs[at] with { Symptoms = bugs[at].Symptoms.Add(cause) };
+        }
+
+        return bugs;
+    }
+
+    private static string? NameShard(CampaignOutcome run) =>
+        run.Shard is { Count: > 1 } shard ? $"The run is in shard {shard}." : null;
 
     private static ReportItem Describe(CampaignOutcome run) =>
         ReportItem.Problem(Verdict.Unknown, ShortText.Of(OutcomeText.Describe(run))) with
         {
-            Meaning = $"Run {OutcomeText.FormatLocation(run)}.",
+            Files = run.Entry.Folder,
+            Meaning = NameShard(run),
             Notes = [.. UnknownReason.FindAll(run.Outcome).Take(1).Select(reason => $"Next: {reason.Next}")],
             Command = run.Run.Command,
         };

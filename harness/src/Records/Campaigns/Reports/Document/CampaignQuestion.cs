@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -61,6 +62,6 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
     {
         [] => "The tests found bugs that have not been accepted.",
         [var only] => $"The failure: {ShortText.Of(only.Text).TrimEnd('.')}.",
-        _ => $"The first of {failures.Count} failures: {ShortText.Of(failures[0].Text).TrimEnd('.')}.",
+        _ => $"The first of {failures.Count} bugs: {ShortText.Of(failures[0].Text).TrimEnd('.')}.",
     };
 }

@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>The colour of a report label. The label's text must convey the same meaning.</summary>
 internal enum Tone

@@ -1,0 +1,63 @@
+namespace Elastickv.Jepsen.Harness.Records.Twins;
+
+/// <summary>
+/// Groups differences by their probable bug, for display only: each difference still fails, and needs its own approval.
+/// </summary>
+/// <remarks>
+/// A difference is a symptom of an earlier one if it has the same changed error, or if its steps contain the earlier
+/// one's wrong command or whole life. Crashes, hangs and returned bugs are never symptoms of a changed reply.
+/// </remarks>
+internal static class DifferenceGroups
+{
+    private const string ErrorReply = "{\"error\":";
+
+    /// <summary>Returns the groups, each with its plainest example first.</summary>
+    public static List<List<TwinDifference>> Create(IEnumerable<TwinDifference> differences)
+    {
+        var groups = new List<List<TwinDifference>>();
+        foreach (var one in differences.OrderBy(one => (one.Like is not null, one.Inside is not null)))
+        {
+            if ((groups.Find(group => IsSame(group[0], one)) ?? groups.Find(group => Explains(group[0], one))) is { } bug)
+                bug.Add(one);
+            else
+                groups.Add([one]);
+        }
+
+        return groups;
+    }
+
+    /// <summary>Returns the command whose reply is wrong; null if only its error changed, or for a life.</summary>
+    public static string? FindWrongCommand(TwinDifference one) =>
+        one.IsOfLife || IsRewording(one) || one.Approval is null ? null : one.Operation.Split(' ')[0];
+
+    private static bool IsSame(TwinDifference first, TwinDifference other) => first.Returns == other.Returns
+        && ((first.Returns ?? first.Fixes) is not null
+            || ((first.Baseline, first.Candidate) == (other.Baseline, other.Candidate)
+                && (first.Cause == other.Cause || IsError(first.Candidate))));
+
+    private static bool Explains(TwinDifference first, TwinDifference other)
+    {
+        if (first.Returns != other.Returns || (other.Approval is null && first.Approval is not null))
+            return false;
+        if (first.IsOfLife || other.IsOfLife)
+        {
+            return first.IsOfLife == other.IsOfLife
+                && other.Requests.Take(first.Requests.Length).SequenceEqual(first.Requests, StringComparer.Ordinal);
+        }
+
+        return FindWrongCommand(first) is { } command && !IsRewording(other)
+            && (other.Like == first.Cause || (ReadProtocol(first) == ReadProtocol(other) && Sends(other, command)));
+    }
+
+    /// <summary>Checks whether a request names a command in any spelling, as <c>create-queue</c> does CreateQueue.</summary>
+    private static bool Sends(TwinDifference one, string command) => one.Requests.SelectMany(line => line.Split(' '))
+        .Any(word => KeepLetters(word).Equals(KeepLetters(command), StringComparison.OrdinalIgnoreCase));
+
+    private static string KeepLetters(string word) => string.Concat(word.Where(char.IsLetterOrDigit));
+
+    private static string ReadProtocol(TwinDifference one) => one.Cause.Split(':')[0];
+
+    private static bool IsRewording(TwinDifference one) => IsError(one.Baseline) && IsError(one.Candidate);
+
+    private static bool IsError(string reply) => reply.StartsWith(ErrorReply, StringComparison.Ordinal);
+}
