@@ -16,6 +16,9 @@ internal static class LoggedCutovers
     /// </summary>
     public static ulong? FindContradiction(Sidecar sidecar, ulong applied, IEnumerable<Entry> entries)
     {
+        // The sidecar's own record of the marker outlasts the log.
+        if (sidecar is { StorageEnvelopeActive: false, StorageEnvelopeCutoverIndex: not 0 and var marker })
+            return marker;
         // A marker has no effect unless its key is active. A key that is active now has been so since it came.
         var active = new Dictionary<Purpose, uint>
         {
@@ -44,8 +47,7 @@ internal static class LoggedCutovers
     private static bool IsMissing(Sidecar sidecar, RotationSubtag marker, ulong index) => marker switch
     {
         RotationSubtag.EnableStorageEnvelope => !sidecar.StorageEnvelopeActive,
-        RotationSubtag.EnableRaftEnvelope =>
-            sidecar.RaftEnvelopeCutoverIndex == 0 || sidecar.RaftEnvelopeCutoverIndex > index,
+        RotationSubtag.EnableRaftEnvelope => sidecar.RaftEnvelopeCutoverIndex != index,
         _ => false,
     };
 }

@@ -124,6 +124,21 @@ public sealed class StartupGuardsTests
         });
     }
 
+    [TestCase(Purpose.Storage)]
+    [TestCase(Purpose.Raft)]
+    public void A_sidecar_with_keys_must_name_both_active_ones(Purpose unset) => Assert.That(
+        Expect.Error(() => StartupGuards.RequireActiveKeys(UpstreamFiles.Sidecar.WithActive(unset, 0))),
+        Is.EqualTo(EncryptionError.SidecarActiveKeyMissing));
+
+    [Test]
+    public void The_storage_envelope_needs_keys() => Assert.That(
+        Expect.Error(() => StartupGuards.RequireActiveKeys(Sidecar.Empty with { StorageEnvelopeActive = true })),
+        Is.EqualTo(EncryptionError.SidecarActiveKeyMissing));
+
+    [Test]
+    public void A_storage_envelope_that_was_switched_off_is_found_without_a_log() => Assert.That(
+        LoggedCutovers.FindContradiction(Sidecar.Empty with { StorageEnvelopeCutoverIndex = 7 }, 9, []), Is.EqualTo(7));
+
     private static (string First, string Second) Colliding()
     {
         var seen = new Dictionary<ushort, string>();

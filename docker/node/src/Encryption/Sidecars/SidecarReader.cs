@@ -20,7 +20,7 @@ public static class SidecarReader
             sidecar.Validate();
             return sidecar;
         }
-        catch (Exception error) when (error is JsonException or FormatException or InvalidOperationException or KeyNotFoundException)
+        catch (Exception error) when (error is JsonException or FormatException or InvalidOperationException)
         {
             throw new EncryptionException(EncryptionError.SidecarMalformed, error.Message);
         }
@@ -29,18 +29,22 @@ public static class SidecarReader
     private static Sidecar ReadRoot(JsonElement root)
     {
         RequireVersion(root);
-        var active = root.GetProperty("active");
+        var active = Member(root, "active");
         return new Sidecar
         {
-            RaftAppliedIndex = root.GetProperty("raft_applied_index").GetUInt64(),
-            StorageEnvelopeActive = root.GetProperty("storage_envelope_active").GetBoolean(),
+            RaftAppliedIndex = Member(root, "raft_applied_index").GetUInt64(),
+            StorageEnvelopeActive = Member(root, "storage_envelope_active").GetBoolean(),
             StorageEnvelopeCutoverIndex = root.TryGetProperty("storage_envelope_cutover_index", out var cutover) ? cutover.GetUInt64() : 0,
-            RaftEnvelopeCutoverIndex = root.GetProperty("raft_envelope_cutover_index").GetUInt64(),
-            ActiveStorage = active.GetProperty("storage").GetUInt32(),
-            ActiveRaft = active.GetProperty("raft").GetUInt32(),
-            Keys = ReadKeys(root.GetProperty("keys")),
+            RaftEnvelopeCutoverIndex = Member(root, "raft_envelope_cutover_index").GetUInt64(),
+            ActiveStorage = Member(active, "storage").GetUInt32(),
+            ActiveRaft = Member(active, "raft").GetUInt32(),
+            Keys = ReadKeys(Member(root, "keys")),
         };
     }
+
+    private static JsonElement Member(JsonElement owner, string name) => owner.TryGetProperty(name, out var member)
+        ? member
+        : throw new EncryptionException(EncryptionError.SidecarMalformed, $"{name} is missing");
 
     private static void RequireVersion(JsonElement root)
     {
@@ -74,10 +78,10 @@ public static class SidecarReader
 
     private static SidecarKey ReadKey(JsonElement key) => new()
     {
-        Purpose = PurposeNames.Parse(key.GetProperty("purpose").GetString() ?? string.Empty),
-        Wrapped = [.. key.GetProperty("wrapped").GetBytesFromBase64()],
-        Created = key.GetProperty("created").GetString() ?? string.Empty,
-        LocalEpoch = key.GetProperty("local_epoch").GetUInt16(),
+        Purpose = PurposeNames.Parse(Member(key, "purpose").GetString() ?? string.Empty),
+        Wrapped = [.. Member(key, "wrapped").GetBytesFromBase64()],
+        Created = Member(key, "created").GetString() ?? string.Empty,
+        LocalEpoch = Member(key, "local_epoch").GetUInt16(),
         Binding = key.TryGetProperty("binding", out var binding) ? [.. binding.GetBytesFromBase64()] : [],
     };
 }

@@ -1,5 +1,6 @@
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Hosting.Startup;
+using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Tests.Hosting.Startup;
 
@@ -22,6 +23,28 @@ public sealed class DataDirectoryTests
         DataDirectory.Ensure(path);
 
         Assert.That(Directory.Exists(path), Is.True);
+    }
+
+    [TestCase(1, 1, true)]
+    [TestCase(2, 2, true)]
+    [TestCase(1, 2, false)]
+    [TestCase(2, 1, false)]
+    public void A_folder_is_not_shared_by_one_group_and_several(int written, int given, bool starts)
+    {
+        WriteAheadLog.Open(Path.Combine(Options(written).DataDirectory, "wal"), default, out _).Dispose();
+
+        Assert.That(
+            () => DataDirectory.RequireSameLayout(Options(given)),
+            starts ? Throws.Nothing : Throws.TypeOf<RefusalException>().With.Message.Contains("--raftGroups"));
+
+        NodeOptions Options(int groups) => new()
+        {
+            RaftId = "n1",
+            Address = "",
+            RedisAddress = "",
+            RaftDataDir = _directory.Path,
+            Groups = [.. Enumerable.Range(1, groups).Select(id => new GroupSpec((ulong)id, "", []))],
+        };
     }
 
     [Test]
