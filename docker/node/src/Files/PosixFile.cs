@@ -6,7 +6,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Node.Files;
 
 /// <summary>
-/// System calls that .NET lacks: directory fsync, fdatasync, non-blocking open, statx and <c>_exit</c>.
+/// System calls that .NET lacks: directory fsync, fdatasync, non-blocking open, statx, signal and <c>_exit</c>.
 /// </summary>
 internal static class PosixFile
 {
@@ -75,6 +75,14 @@ internal static class PosixFile
             throw Failure("fsync directory", directory);
     }
 
+    /// <summary>Makes a write beyond the limit on file sizes fail, as in Go, instead of ending the process.</summary>
+    public static void IgnoreFileSizeSignal()
+    {
+        const int FileSizeExceeded = 25, Ignore = 1;
+        if (!OperatingSystem.IsWindows())
+            _ = NativeMethods.Signal(FileSizeExceeded, Ignore);
+    }
+
     /// <summary>Exits immediately, without flushing or running handlers.</summary>
     public static void EndProcess(int exitCode)
     {
@@ -105,6 +113,10 @@ internal static class PosixFile
         [DllImport("libc", EntryPoint = "lseek", SetLastError = true)]
         [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
         public static extern long Seek(SafeFileHandle descriptor, long offset, int whence);
+
+        [DllImport("libc", EntryPoint = "signal")]
+        [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+        public static extern nint Signal(int signal, nint handler);
 
         [DllImport("libc", EntryPoint = "_exit")]
         [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

@@ -15,7 +15,8 @@ public static class FilesystemProbe
     {
         files ??= FileOperations.Instance;
         var directory = Path.GetDirectoryName(Path.GetFullPath(sidecarPath))!;
-        var probe = Path.Combine(directory, $".encryption-probe-{Guid.NewGuid():N}.tmp");
+        // The name is part of a refusal, which must read the same each time.
+        var probe = Path.Combine(directory, $".encryption-probe-{Path.GetFileName(sidecarPath)}.tmp");
         var renamed = Path.ChangeExtension(probe, ".final");
         try
         {
@@ -34,6 +35,7 @@ public static class FilesystemProbe
 
     private static void Exercise(IFileOperations files, string directory, string probe, string renamed)
     {
+        Remove(files, probe);
         using (var file = files.CreateExclusive(probe))
         {
             files.Write(file, System.Text.Encoding.ASCII.GetBytes(Content), 0);

@@ -82,6 +82,16 @@ public sealed class KekFileTests
 
     private static byte[] Content(int length) => [.. Enumerable.Range(1, length).Select(value => (byte)value)];
 
+    [Test]
+    public void No_byte_at_either_end_is_trimmed([Values(0, 0x0a, 0x20, 0xff)] byte edge)
+    {
+        byte[] key = [edge, .. Content(30), edge];
+        Write(32, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        File.WriteAllBytes(_path, key);
+
+        Assert.That(KekFile.Load(_path).Unwrap(new KekWrapper(key, "").Wrap(key)), Is.EqualTo(key));
+    }
+
     private void Write(int length, UnixFileMode mode)
     {
         File.Delete(_path);

@@ -80,6 +80,7 @@ public sealed class SidecarCrashTests
     [Test]
     public void The_probe_leaves_nothing_behind()
     {
+        File.WriteAllText(_directory.File(".encryption-probe-keys.json.tmp"), "left by a killed start");
         FilesystemProbe.Run(SidecarPath);
         Assert.That(CrashingFiles.Capture(_directory.Path).Keys, Is.EqualTo(new[] { "keys.json" }));
     }
