@@ -20,6 +20,9 @@ public interface IEncryptionState
 
     int Groups => 1;
 
+    /// <summary>The ids of the members of all groups but the default one.</summary>
+    IEnumerable<string> MembersOfOtherGroups => [];
+
     /// <summary>
     /// The KEK, or null unless <c>--encryption-enabled</c>, a KEK and a sidecar path are all set. Required to apply or
     /// propose encryption entries (H-06).
@@ -29,6 +32,9 @@ public interface IEncryptionState
     /// <summary>Reads the sidecar from disk. Returns null if there is no file.</summary>
     /// <exception cref="EncryptionException">The file exists but is no valid sidecar.</exception>
     Sidecar? ReadSidecar();
+
+    /// <summary>The index of the last key change in memory, which the sidecar on disk should record too.</summary>
+    ulong KeyChangeIndex => 0;
 
     /// <summary>Returns a row of the locally applied writer registry, or null.</summary>
     WriterRow? FindWriter(uint dekId, ushort nodeId16);

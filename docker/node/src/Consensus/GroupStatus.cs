@@ -39,4 +39,10 @@ public sealed record GroupStatus
     public ImmutableArray<GroupMember> Members { get; init; } = [];
 
     public bool IsLeader => Role == "leader";
+
+    internal bool IsShutDown => Role == "shutdown";
+
+    /// <summary>Whether this running node needs no other for a quorum.</summary>
+    internal bool IsSoleVoter =>
+        !IsShutDown && Members.Where(member => !member.IsLearner).Select(member => member.Id).SequenceEqual([LocalId]);
 }

@@ -34,10 +34,15 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
             : sidecar;
     }
 
+    public ulong KeyChangeIndex => cipher?.Sidecar.RaftAppliedIndex ?? 0;
+
     public WriterRow? FindWriter(uint dekId, ushort nodeId16) =>
         WriterRegistry.Find(groups[0].Engine.Rows, dekId, nodeId16);
 
     public int Groups => groups.Count;
+
+    public IEnumerable<string> MembersOfOtherGroups =>
+        groups.Skip(1).SelectMany(group => group.Consensus.Status.Members, (_, member) => member.Id);
 
     public EncryptionCounters Counters => cipher is null ? EncryptionCounters.None : new EncryptionCounters(
         cipher.Values.Failures.Counts,

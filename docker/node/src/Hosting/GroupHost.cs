@@ -25,6 +25,7 @@ internal sealed class GroupHost : IAsyncDisposable
     {
         Options = options;
         GroupEngine.RequireLogOrMembers(options);
+        DataDirectory.RequireSameLayout(options);
         DataDirectory.Ensure(options.DataDirectory);
         node.Seams.MarkEngine(options.DataDirectory, directory => EngineMarker.Ensure(directory));
         var members = MemberList.Load(options);
@@ -71,11 +72,8 @@ internal sealed class GroupHost : IAsyncDisposable
 
     public IShard Shard => _shard!;
 
-    public Task StartAsync()
-    {
-        Engine.Run(_transport, logsHalt: Options.Profile == NodeProfile.Reference);
-        return Endpoint.StartAsync(CancellationToken.None);
-    }
+    /// <summary>Starts the Raft loop, but not the <see cref="Endpoint"/>.</summary>
+    public void Run() => Engine.Run(_transport, logsHalt: Options.Profile == NodeProfile.Reference);
 
     public async ValueTask DisposeAsync()
     {

@@ -149,7 +149,12 @@ public sealed class NodeHost : IAsyncDisposable
         try
         {
             foreach (var group in host._groups)
-                await group.StartAsync();
+            {
+                group.Run();
+                if (group.Options.IsDefaultGroup)
+                    await host.RegisterAloneAsync();
+                await group.Endpoint.StartAsync(CancellationToken.None);
+            }
             host._recovering = host._coordinator?.RecoverAsync(host._stop.Token) ?? Task.CompletedTask;
             if (host._metrics is not null)
                 await host._metrics.StartAsync(CancellationToken.None);
@@ -246,10 +251,19 @@ public sealed class NodeHost : IAsyncDisposable
             new RaftAdminCalls(new RaftAdminService(group.Consensus), new MembershipMethods(group.Consensus, gate)));
     }
 
+    /// <summary>Lets a sole voter register before its port opens, and fails the start if the node halts.</summary>
+    private async Task RegisterAloneAsync()
+    {
+        if (_registrar is not null)
+            await _registrar.RegisterAloneAsync();
+        if (Consensus.Status.IsShutDown)
+            await _stopped;
+    }
+
     private async Task ServeClientsAsync(NodeOptions options, NodeLog log)
     {
         if (_startupRotation is not null)
-            await _startupRotation.WaitBeforeServingAsync();
+            await await Task.WhenAny(_startupRotation.WaitBeforeServingAsync(), _stopped);
         _redis.Start();
         foreach (var frontEnd in _frontEnds)
             await frontEnd.StartAsync(CancellationToken.None);

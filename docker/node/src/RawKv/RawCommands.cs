@@ -46,8 +46,9 @@ internal static class RawCommands
     public static CommandSpec Scan { get; } = new("!raw|scan", 4, (ReadView view, Arguments words, RespWriter reply) =>
     {
         var (prefix, start, end) = (RowOf([]), words[1].ToArray(), words[2].ToArray());
+        var shared = RowOf(start.AsSpan(0, start.AsSpan().CommonPrefixLength(end)));
         var pairs =
-            from row in view.Scan(prefix)
+            from row in view.Scan(shared)
             let key = row.Key[prefix.Length..]
             where key.SequenceCompareTo(start) >= 0 && (end is [] || key.SequenceCompareTo(end) < 0)
             select new RawKVPair { Key = ByteString.CopyFrom(key), Value = ByteString.CopyFrom(row.Value) };

@@ -41,6 +41,7 @@ internal sealed class MembershipGate(
         async token =>
         {
             await Leadership.RequireAsync(Group, token);
+            gate.RequireCurrentSidecar();
             if (state.HasSidecarPath && state.Find() is { IsBootstrapped: true } sidecar)
                 await RegisterAsync(change.Member, sidecar, await Leadership.RequireAsync(consensus, token), token);
             return await Group.ChangeMembershipAsync(change, CancellationToken.None);

@@ -38,13 +38,26 @@ internal sealed class MutationGate(IConsensus consensus, IEncryptionState state)
         return await RunAndReleaseAsync(action, cancellationToken).WaitAsync(cancellationToken);
     }
 
+    /// <summary>
+    /// Refuses if the sidecar was removed or put back under the running node. Calls are validated against that file, so
+    /// they would admit a second bootstrap, a key id in use or an incapable member.
+    /// </summary>
+    public void RequireCurrentSidecar()
+    {
+        // A key change reaches the file before memory, so memory is read first.
+        if (state.KeyChangeIndex is not 0 and var applied && state.Require().RaftAppliedIndex < applied)
+            throw Refusals.FailedPrecondition("sidecar file is older than the keys in use; put the current one back");
+    }
+
     public void Dispose() => _lock.Dispose();
 
     private Task<T> RunTurnAsync<T>(Func<MutationContext, CancellationToken, Task<T>> mutation, KekWrapper kek, CancellationToken cancellationToken) => RunAndReleaseAsync(
         async token =>
         {
             // Fence again, so that validation sees the mutations of earlier lock holders.
-            return await mutation(new MutationContext(kek, await Leadership.RequireAsync(consensus, token)), token);
+            var term = await Leadership.RequireAsync(consensus, token);
+            RequireCurrentSidecar();
+            return await mutation(new MutationContext(kek, term), token);
         },
         cancellationToken);
 

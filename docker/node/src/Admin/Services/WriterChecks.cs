@@ -45,7 +45,9 @@ internal class WriterChecks(IConsensus consensus, IEncryptionState state)
     /// <exception cref="RpcException">FailedPrecondition: two members would use the same nonces.</exception>
     public void RequireDistinctMembers()
     {
-        var byNodeId = consensus.Status.Members.Select(member => member.Id).GroupBy(id => NodeIdentity.Of(id).Id16);
+        var byNodeId = consensus.Status.Members.Select(member => member.Id)
+            .Union(state.MembersOfOtherGroups, StringComparer.Ordinal)
+            .GroupBy(id => NodeIdentity.Of(id).Id16);
         if (byNodeId.FirstOrDefault(same => same.Skip(1).Any()) is { } twins)
             throw Refusals.FailedPrecondition($"members {string.Join(" and ", twins)} share the same 16-bit node_id");
     }

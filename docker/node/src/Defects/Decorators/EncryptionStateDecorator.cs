@@ -19,6 +19,8 @@ internal abstract class EncryptionStateDecorator(IEncryptionState state) : IEncr
 
     public virtual Sidecar? ReadSidecar() => state.ReadSidecar();
 
+    public ulong KeyChangeIndex => state.KeyChangeIndex;
+
     public WriterRow? FindWriter(uint dekId, ushort nodeId16) => state.FindWriter(dekId, nodeId16);
 
     public virtual StoreReport VerifyStore() => state.VerifyStore();

@@ -71,8 +71,6 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
                 Purpose = (RotateDEKRequest.Types.Purpose)purpose,
                 NewDekId = last + 1,
                 WrappedNewDek = ByteString.CopyFrom(NewKey.Wrap(isNext ? cipher.Kek.Next! : cipher.Kek)),
-                ProposerNodeId = cipher.Identity.FullId,
-                ProposerLocalEpoch = sidecar.Keys[sidecar.Active(purpose)].LocalEpoch,
             };
             var response = await rotate.InvokeAtStartAsync(request, _stop.Token);
             log.Write($"encryption: rotate-on-startup: {purpose.Name()} key_id {request.NewDekId} at index {response.AppliedIndex}");

@@ -2,6 +2,7 @@ using System.Globalization;
 using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Consensus.Proposals;
+using Elastickv.Node.Encryption;
 using Elastickv.Node.Logging;
 using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.StateMachine.Rollout;
@@ -18,6 +19,7 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
 {
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ElectionPoll = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan ShortestBackoff = TimeSpan.FromMilliseconds(100);
 
     private readonly CancellationTokenSource _stop = new();
@@ -35,6 +37,29 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
 
     public void Start() =>
         _run = Task.WhenAll(Task.Run(RunAsync), LogsAsUpstream ? LogFailedRenewalsAsync() : Task.CompletedTask);
+
+    /// <summary>
+    /// Makes a sole voter's first attempt, before <see cref="Start"/>. It needs no peer, so the node can apply its log
+    /// and register before it answers anyone. Its first replies then do not depend on timing.
+    /// </summary>
+    public async Task RegisterAloneAsync()
+    {
+        using var limit = new CancellationTokenSource(AttemptLimit);
+        try
+        {
+            while (consensus.Status is { IsSoleVoter: true, IsLeader: false })
+                await Task.Delay(ElectionPoll, limit.Token);
+            if (!consensus.Status.IsSoleVoter)
+                return;
+            await consensus.ReadFenceAsync(limit.Token);
+            foreach (var registration in Due().ToList())
+                await RegisterAsync(registration);
+        }
+        catch (Exception e) when (e is NotLeaderException or OperationCanceledException or EncryptionException)
+        {
+            // The background job tries again, and logs the reason.
+        }
+    }
 
     /// <summary>
     /// Wakes the registrar if the sidecar or leader changed. Cheap; called on the Raft loop's thread.

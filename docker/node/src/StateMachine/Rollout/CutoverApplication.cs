@@ -1,3 +1,4 @@
+using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.StateMachine.Writers;
@@ -7,7 +8,7 @@ namespace Elastickv.Node.StateMachine.Rollout;
 
 /// <summary>
 /// Applies the storage and raft cutover markers, deterministically even on replay (spec §6.3, §6.4). A duplicate
-/// marker, or one for an inactive key, only advances the sidecar's index.
+/// marker, or one for an inactive key, only advances the sidecar's index. A node without keys halts.
 /// </summary>
 internal readonly struct CutoverApplication(NodeCipher node, ulong index, RowBatch batch)
 {
@@ -33,6 +34,8 @@ internal readonly struct CutoverApplication(NodeCipher node, ulong index, RowBat
 
     private void Finish(RotationEntry entry, bool takesEffect, Sidecar changed)
     {
+        if (!IsRepeated && !node.Sidecar.IsBootstrapped)
+            throw new EncryptionException(EncryptionError.EncryptionNotBootstrapped);
         if (takesEffect)
             WriterRegistry.Apply(batch, entry.Proposer);
         if (!IsRepeated)
