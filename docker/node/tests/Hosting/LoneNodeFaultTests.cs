@@ -166,6 +166,20 @@ public sealed class LoneNodeFaultTests
     }
 
     [Test]
+    public async Task An_old_key_that_an_unchecked_rotation_activates_gets_the_current_epoch()
+    {
+        _cluster.Seams = DefectCatalogue.Plant(["U-38", "U-56"]);
+        await BootstrapAsync();
+        await _rollout.RotateAsync(Purpose.Storage, 3);
+        await RestartAsync();
+
+        await _rollout.RotateAsync(Purpose.Storage, 1);
+        await RestartAsync();
+
+        Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(2));
+    }
+
+    [Test]
     public async Task A_cutover_before_the_bootstrap_halts_the_node()
     {
         await _cluster.StartAllAsync();
