@@ -14,7 +14,8 @@ internal sealed class StageProgressTests
     [TestCase(0, ExpectedResult = "stage 1 of 3: lives, about 3 min; 5 min left in all")]
     [TestCase(1, ExpectedResult = null)]
     [TestCase(2, ExpectedResult = "stage 3 of 3: cost, about 2 min")]
-    public string? A_stage_begins_with_its_place_and_the_time_left(int at) => new StageProgress(Stages, at).FormatStart();
+    public string? A_stage_begins_with_its_place_and_the_time_left(int at) =>
+        new StageProgress(Stages, at).FormatStart();
 
     [TestCase(60, null, ExpectedResult = "lives: about 2 min left")]
     [TestCase(150, "shrinking", ExpectedResult = "lives: about 30 s left (shrinking)")]

@@ -167,7 +167,8 @@ internal sealed class ReproSessionTests
         await session.TryAllAsync([Find("U-70"), Find("U-03")]);
 
         Assert.That(output.ToString(), Does.Match("(?s)Look at: store/lsm_store.go.*"
-            + "replay: elastickv-jepsen repro U-70 --node-binary new\n\nFAIL: U-70 is back; 1 still there, 1 gone.\n$"));
+            + "replay: elastickv-jepsen repro U-70 --node-binary new\n\n"
+            + "FAIL: U-70 is back; 1 still there, 1 gone.\n$"));
     }
 
     private static KnownIssue Find(string id) => Shipped.Issues.Single(issue => issue.Id == id);

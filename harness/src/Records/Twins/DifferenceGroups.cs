@@ -17,7 +17,8 @@ internal static class DifferenceGroups
         var groups = new List<List<TwinDifference>>();
         foreach (var one in differences.OrderBy(one => (one.Like is not null, one.Inside is not null)))
         {
-            if ((groups.Find(group => IsSame(group[0], one)) ?? groups.Find(group => Explains(group[0], one))) is { } bug)
+            var bug = groups.Find(group => IsSame(group[0], one)) ?? groups.Find(group => Explains(group[0], one));
+            if (bug is not null)
                 bug.Add(one);
             else
                 groups.Add([one]);
@@ -49,7 +50,7 @@ internal static class DifferenceGroups
             && (other.Like == first.Cause || (ReadProtocol(first) == ReadProtocol(other) && Sends(other, command)));
     }
 
-    /// <summary>Checks whether a request names a command in any spelling, as <c>create-queue</c> does CreateQueue.</summary>
+    /// <summary>Checks whether a request names a command in any spelling, such as <c>create-queue</c>.</summary>
     private static bool Sends(TwinDifference one, string command) => one.Requests.SelectMany(line => line.Split(' '))
         .Any(word => KeepLetters(word).Equals(KeepLetters(command), StringComparison.OrdinalIgnoreCase));
 

@@ -5,7 +5,7 @@ using Value = Elastickv.Jepsen.Harness.Records.Reports.StateDiagram.Value;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary>Lays out a life: each node's keys, epochs and cutovers after each step, and where the builds part.</summary>
+/// <summary>Lays out a life: each node's keys, epochs and cutovers after each step in both builds.</summary>
 internal static class LifeDiagram
 {
     public const string Violations = "violations";
@@ -26,7 +26,8 @@ internal static class LifeDiagram
             var fields = ChooseFields(frame, at == frames.Length - 1 ? difference.Operation : Violations);
             var own = Describe(frame.Candidate, before?.Candidate, frame.Base, fields);
             var old = frame.Base is null ? [] : Describe(frame.Base, before?.Base, frame.Candidate, fields);
-            return new StateDiagram.Row($"{at}. {frame.Step}", hasBase ? [old, own] : [own], at == marked ? mark : null);
+            return new StateDiagram.Row(
+                $"{at}. {frame.Step}", hasBase ? [old, own] : [own], at == marked ? mark : null);
         });
         return new(hasBase ? [report.Baseline, report.Candidate] : [report.Candidate], [.. rows]);
     }
@@ -57,7 +58,8 @@ internal static class LifeDiagram
     private static ImmutableArray<Line> Describe(LifeSide side, LifeSide? before, LifeSide? other, List<string> fields)
     {
         var (earlier, others) = (before is null ? null : ListAll(before), other is null ? null : ListAll(other));
-        var nodes = side.Nodes.Select(node => new Line(node.Id, [.. ListValues(node).Select(one => Mark(node.Id, one))]));
+        var nodes = side.Nodes
+            .Select(node => new Line(node.Id, [.. ListValues(node).Select(one => Mark(node.Id, one))]));
         var facts = fields.Select(name => new Line(name,
         [
             .. ListFacts(side, name)
@@ -79,7 +81,8 @@ internal static class LifeDiagram
     {
         if (!node.Runs)
             yield return new("not running", Tone.Warning);
-        var keys = node.Epochs.Keys.Union([node.ActiveStorage, node.ActiveRaft]).Where(key => key != 0).Order().ToList();
+        var keys = node.Epochs.Keys.Union([node.ActiveStorage, node.ActiveRaft])
+            .Where(key => key != 0).Order().ToList();
         if (keys is [])
             yield return new("no keys");
         foreach (var key in keys)

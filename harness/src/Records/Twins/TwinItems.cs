@@ -36,7 +36,9 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
             },
             Evidence = difference.Evidence,
             Files = difference.EvidenceFolder is { } files ? Path.Join(report.Folder, files) : null,
-            Notes = difference.AlsoIn.IsEmpty ? [] : [$"The same change shows in: {string.Join(", ", difference.AlsoIn)}"],
+            Notes = difference.AlsoIn.IsEmpty
+                ? []
+                : [$"The same change shows in: {string.Join(", ", difference.AlsoIn)}"],
             Command = report.LocateReproduction(difference) is { } file
                 ? ShellWords.Join(["elastickv-jepsen", "repro", file, .. options])
                 : null,

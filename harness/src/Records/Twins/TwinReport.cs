@@ -118,7 +118,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
             if (one.Reproduction is null)
                 return one;
             var bytes = Encoding.UTF8.GetBytes($"# {PrintableText.Of(one.Cause)}\n{one.Reproduction}");
-            var path = Path.Combine(folder, $"{ReproPrefix}{Convert.ToHexStringLower(SHA256.HashData(bytes))[..8]}.txt");
+            var digest = Convert.ToHexStringLower(SHA256.HashData(bytes))[..8];
+            var path = Path.Combine(folder, $"{ReproPrefix}{digest}.txt");
             AtomicFile.Write(path, stream => stream.Write(bytes));
             return one with { ReproductionFile = path };
         })],

@@ -29,8 +29,8 @@ internal static class LifeSample
                 Reproduction = "protocol admin\nSTART pair\n",
                 Frames =
                 [
-                    .. Steps.Select((step, at) =>
-                        new LifeFrame(step, hasBase ? Observe(at, isBroken: false) : null, Observe(at, isBroken: true))),
+                    .. Steps.Select((step, at) => new LifeFrame(
+                        step, hasBase ? Observe(at, isBroken: false) : null, Observe(at, isBroken: true))),
                 ],
             },
         ],
@@ -39,9 +39,9 @@ internal static class LifeSample
     private static LifeSide Observe(int step, bool isBroken)
     {
         var facts = ImmutableSortedDictionary.Create<string, ImmutableArray<string>>(StringComparer.Ordinal);
-        return new(
-            [Observe("n1", step, 0), Observe("n2", step, step >= 3 && !isBroken ? 1u : 0)],
-            isBroken && step == 4 ? facts.Add("violations", ["not-serving"]).Add("writes", ["SET: <b>ERR</b>"]) : facts);
+        if (isBroken && step == 4)
+            facts = facts.Add("violations", ["not-serving"]).Add("writes", ["SET: <b>ERR</b>"]);
+        return new([Observe("n1", step, 0), Observe("n2", step, step >= 3 && !isBroken ? 1u : 0)], facts);
     }
 
     private static NodeKeys Observe(string id, int step, uint epoch)

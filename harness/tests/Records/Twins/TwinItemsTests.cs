@@ -69,7 +69,8 @@ internal sealed class TwinItemsTests
         using var folder = new TestFolder();
         Report(Set).Write(folder.Path);
 
-        Assert.That(File.ReadAllText(folder.At(TwinReport.FileName)), Does.Not.Contain("frames").And.Not.Contain("folder"));
+        Assert.That(
+            File.ReadAllText(folder.At(TwinReport.FileName)), Does.Not.Contain("frames").And.Not.Contain("folder"));
     }
 
     [Test]
@@ -106,8 +107,8 @@ internal sealed class TwinItemsTests
         var (shard, merged) = (Directory.CreateDirectory(folder.At("a")), Directory.CreateDirectory(folder.At("b")));
         File.WriteAllText(folder.At("a/twins-repro-1.txt"), "SET k v");
         File.CreateSymbolicLink(folder.At("a/twins-repro-2.txt"), folder.At("a/twins-repro-1.txt"));
-        Report(Set with { ReproductionFile = "/ci/twins-repro-1.txt" }, Get with { ReproductionFile = "twins-repro-2.txt" })
-            .Write(shard.FullName);
+        var linked = Get with { ReproductionFile = "twins-repro-2.txt" };
+        Report(Set with { ReproductionFile = "/ci/twins-repro-1.txt" }, linked).Write(shard.FullName);
 
         var copied = (AnswersResult)AnswersResult.Read(shard.FullName)!.CopyFiles(merged.FullName);
 

@@ -30,7 +30,7 @@ internal sealed record StageContext(CampaignOrder Order, CampaignFolder Folder, 
     /// <summary>The writer for progress and tables, which pull-request campaigns discard.</summary>
     public TextWriter Details => Order.Kind.IsAboutChange ? TextWriter.Null : Output;
 
-    /// <summary>Prints the current stage's time left and <see cref="Activity"/>, until the result is disposed.</summary>
+    /// <summary>Prints the stage's time left and <see cref="Activity"/>, until the result is disposed.</summary>
     public ITimer StartProgress(int seconds = ProgressSeconds) =>
         Heartbeat.Start(elapsed => _progress!.Format(elapsed, Activity), Console.Error, seconds);
 

@@ -64,7 +64,8 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             .Where(row => !IsOpenBug(row.Issue)).OrderBy(row => row.Result.Verdict).ToList();
         foreach (var (issue, result) in failed)
             Print([$"{Name(issue, result)}: {result.Reason}", .. ListProof(issue, result), ""]);
-        var names = failed.Where(row => row.Result.Verdict == Verdict.Invalid).Select(row => Name(row.Issue, row.Result));
+        var names = failed.Where(row => row.Result.Verdict == Verdict.Invalid)
+            .Select(row => Name(row.Issue, row.Result));
         End((names.Any() ? $"FAIL: {string.Join(", ", names)}; " : "") + string.Join(", ", counts));
         return rows.Where(row => row.Issue.CanBeReproduced).Max(row => (Verdict?)row.Result.Verdict)
             ?? Verdict.Unknown;

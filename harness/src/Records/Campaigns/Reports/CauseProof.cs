@@ -32,7 +32,8 @@ internal static class CauseProof
     /// </summary>
     private static string? FindWrongCommand(Cause cause) =>
         cause is { Known: null, Unfixed.IsEmpty: true }
-        && (cause.Mechanism == "not-linearizable" || cause.Mechanism.EndsWith("-incompatible", StringComparison.Ordinal))
+        && (cause.Mechanism == "not-linearizable"
+            || cause.Mechanism.EndsWith("-incompatible", StringComparison.Ordinal))
         && cause.First.Subject?.Split(' ')[0] is [>= 'A' and <= 'Z', _, _, ..] command
             ? command
             : null;

@@ -134,7 +134,9 @@ internal sealed class CampaignReportTests
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));
 
-        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new cause; 1 run").And.Contains("<pre>\nactual: slow | &lt;b>proof&lt;/b>\n").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
+        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new cause; 1 run")
+            .And.Contains("<pre>\nactual: slow | &lt;b>proof&lt;/b>\n")
+            .And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }
 
     private static XElement ReadJUnit()

@@ -70,8 +70,8 @@ internal static class CampaignProblems
         List<ReportItem> bugs = [.. failures];
         foreach (var cause in causes)
         {
-            var at = bugs.FindIndex(bug =>
-                bug.Tone >= cause.Tone && bug.WrongCommands.Intersect(cause.WrongCommands, StringComparer.Ordinal).Any());
+            var at = bugs.FindIndex(bug => bug.Tone >= cause.Tone
+                && bug.WrongCommands.Intersect(cause.WrongCommands, StringComparer.Ordinal).Any());
             if (at < 0)
                 bugs.Add(cause);
             else
