@@ -45,7 +45,7 @@ internal static class ItemText
         string Clip(string line) => isWhole ? line : TextLayout.Shorten(line, MaxWidth);
     }
 
-    private static IEnumerable<string> ListSteps(ImmutableArray<string> steps, bool isWhole) =>
+    private static ImmutableArray<string> ListSteps(ImmutableArray<string> steps, bool isWhole) =>
         isWhole || steps.Length <= MaxSteps
             ? steps
             : [steps[0], $"... {steps.Length - MaxSteps + 1} more lines", .. steps.TakeLast(MaxSteps - 2)];

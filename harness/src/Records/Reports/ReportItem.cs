@@ -58,7 +58,7 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     public IEnumerable<(string Advice, List<string> Lines)> ListRemedies() =>
         from item in Symptoms.Prepend(this)
         where item.Remedy is not null
-        group item.Remedy!.Value.Text by item.Remedy.Value.Advice into same
+        group item.Remedy!.Value.Text by item.Remedy!.Value.Advice into same
         let lines = same.Distinct(StringComparer.Ordinal).ToList()
         select (lines.Count == 1 ? same.Key : $"{same.Key}, and those of its symptoms", lines);
 

@@ -50,7 +50,7 @@ internal static class LifeDiagram
         var disputed =
             from field in frame.Candidate.Facts
             where frame.Base is not null && !field.Value.IsEmpty
-            where !ListFacts(frame.Base, field.Key).SequenceEqual(field.Value, StringComparer.Ordinal)
+                && !ListFacts(frame.Base, field.Key).SequenceEqual(field.Value, StringComparer.Ordinal)
             select field.Key;
         return [.. disputed.Prepend(reported).Prepend(Violations).Distinct(StringComparer.Ordinal)];
     }

@@ -60,8 +60,9 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             .CountBy(row => NameStatus(row.Issue, row.Result), StringComparer.Ordinal)
             .Select(same => $"{same.Value} {same.Key}");
         Print(["", .. ColumnText.Fit(["id", "harm", "result", ""], cells), ""]);
-        var failed = rows.FindAll(row => row.Result.Verdict != Verdict.Valid && row.Issue.CanBeReproduced)
-            .Where(row => !IsOpenBug(row.Issue)).OrderBy(row => row.Result.Verdict).ToList();
+        var failed = rows.Where(row => !IsOpenBug(row.Issue) && row.Issue.CanBeReproduced)
+            .Where(row => row.Result is { Verdict: Verdict.Invalid } or { Details.Count: > 0 })
+            .OrderBy(row => row.Result.Verdict).ToList();
         foreach (var (issue, result) in failed)
             Print([$"{Name(issue, result)}: {result.Reason}", .. ListProof(issue, result), ""]);
         var names = failed.Where(row => row.Result.Verdict == Verdict.Invalid)

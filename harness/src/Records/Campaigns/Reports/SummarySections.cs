@@ -1,5 +1,3 @@
-using Elastickv.Jepsen.Harness.Records.Reports;
-
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 internal static class SummarySections
