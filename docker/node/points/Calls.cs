@@ -24,13 +24,14 @@ internal static partial class Calls
     [GeneratedRegex(@"<(?<name>[\w.]+)>", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Generated { get; }
 
-    /// <summary>Labels a statement with its disk call, or else its first call.</summary>
+    /// <summary>Labels a statement with its disk call, or else its first call, and tags a <c>throw</c>.</summary>
     public static (string Label, string Tags) Describe(
         MethodDefinition method, Instruction first, IDictionary<Instruction, SequencePoint> starts)
     {
-        var callees = new List<string>();
+        var (callees, last) = (new List<string>(), first);
         for (var next = first; next is not null && (next == first || !starts.ContainsKey(next)); next = next.Next)
         {
+            last = next;
             if (next is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference callee }
                 && char.IsUpper(callee.Name[0]))
                 callees.Add($"{WithoutArity(callee.DeclaringType.Name)}.{callee.Name}");
@@ -38,7 +39,7 @@ internal static partial class Calls
 
         return !Wrappers.Contains(method.DeclaringType.Name) && callees.Find(DiskCall.IsMatch) is { } disk
             ? (disk, "disk")
-            : (callees.FirstOrDefault("statement"), "");
+            : (callees.FirstOrDefault("statement"), last.OpCode.Code is Code.Throw or Code.Rethrow ? "onerror" : "");
     }
 
     public static string NameInSource(MethodDefinition method)
