@@ -97,7 +97,7 @@ public sealed class NodeHost : IAsyncDisposable
             time,
             log.Write);
         _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices, call => seams.S3(call, log)));
-        var raw = new RawStore(_redis.Router);
+        var raw = new RawStore(_redis.Router) { Ready = _startupRotation?.ClientsAdmitted ?? Task.CompletedTask };
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {
             endpoint.MapService(

@@ -12,8 +12,12 @@ namespace Elastickv.Node.RawKv;
 /// </summary>
 internal sealed class RawStore(CommandRouter router)
 {
+    /// <summary>What requests wait for, since their port opens before those of other clients.</summary>
+    public Task Ready { get; init; } = Task.CompletedTask;
+
     public async Task<ReadOnlyMemory<byte>> RunAsync(CommandSpec command, params ReadOnlyMemory<byte>[] arguments)
     {
+        await Ready;
         ReadOnlyMemory<byte>[] words = [Encoding.ASCII.GetBytes(command.Name), .. arguments];
         var answer = await router.CallAsync(command, new Arguments(words, words.Length), refusal: "RAW ");
         return answer.End == InnerEnd.Done

@@ -83,6 +83,17 @@ public sealed class LoneNodeFaultTests
     }
 
     [Test]
+    public async Task Raw_requests_are_served_after_the_startup_rotation()
+    {
+        await EncryptAsync();
+        _cluster.Adjust = options => options with { RotatesOnStartup = true };
+        await RestartAsync();
+
+        Assert.That((await ScanAsync("a", "z")).Kv, Is.Empty);
+        Assert.That(_rollout.Sidecar(0).ActiveStorage, Is.EqualTo(3));
+    }
+
+    [Test]
     public async Task A_halt_during_the_startup_rotation_ends_the_start()
     {
         await BootstrapAsync();

@@ -19,12 +19,16 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
     private static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(200);
 
     private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _admitted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task _run = Task.CompletedTask;
 
     /// <summary>
     /// Whether a key still awaits its startup rotation, which blocks other key changes on the leader.
     /// </summary>
     public bool IsPending => Pending().Any();
+
+    /// <summary>A task that completes once <see cref="WaitBeforeServingAsync"/> has succeeded.</summary>
+    public Task ClientsAdmitted => _admitted.Task;
 
     /// <summary>Starts the rotation, and waits until it finishes or another node is leader.</summary>
     /// <exception cref="RefusalException">No higher key id is available.</exception>
@@ -35,10 +39,12 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
             await Task.WhenAny(_run, Task.Delay(Retry, time));
         if (_run.IsFaulted)
             await _run;
+        _admitted.TrySetResult();
     }
 
     public async ValueTask DisposeAsync()
     {
+        _admitted.TrySetCanceled(CancellationToken.None);
         await _stop.CancelAsync();
         await _run.ContinueWith(_ => { }, TaskScheduler.Default);
         _stop.Dispose();
