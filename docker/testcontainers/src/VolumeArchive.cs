@@ -30,6 +30,12 @@ internal sealed class VolumeArchive(ImageUser owner) : IDisposable
         return this;
     }
 
+    public VolumeArchive Link(string path, string target)
+    {
+        Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.SymbolicLink, path) { LinkName = target }));
+        return this;
+    }
+
     public VolumeArchive File(string path, byte[] content, UnixFileMode mode)
     {
         using var data = new MemoryStream(content);

@@ -14,6 +14,8 @@ public sealed record StartChange
 
     internal const string RotateFlag = "encryption-rotate-on-startup";
 
+    internal const string KeysFolder = "<keys>", SidecarFlag = "encryptionSidecarPath";
+
     private const string BootstrapFlag = "--raftBootstrap";
     private const string BootstrapMembersFlag = "--raftBootstrapMembers";
     private const string Members = "--raftJoinMembers";
@@ -54,8 +56,14 @@ public sealed record StartChange
     /// </summary>
     public bool RotatesOnStartup { get; init; }
 
-    /// <summary>Another value for one flag, as <c>NAME=TEXT</c>, in which <c>*</c> is its usual value.</summary>
+    /// <summary>
+    /// Another value for one flag, as <c>NAME=TEXT</c>, in which <c>*</c> is its usual value and
+    /// <see cref="KeysFolder"/> the sidecar's folder.
+    /// </summary>
     internal string? Assignment { get; init; }
+
+    /// <summary>The size past which every write to a file fails, as on a full disk. Containers ignore it.</summary>
+    internal long? MaxFileSize { get; init; }
 
     public ImmutableArray<string> Arguments { get; init; } = [];
 
@@ -115,9 +123,9 @@ public sealed record StartChange
         changed.AddRange(Arguments);
         if (Assignment?.Split('=', 2) is [var name, var text])
         {
-            var usual = arguments.SkipWhile(word => word != $"--{name}").Skip(1)
-                .TakeWhile(word => word is not ['-', ..]);
-            changed.Add($"--{name}={text.Replace("*", usual.FirstOrDefault(), StringComparison.Ordinal)}");
+            var value = text.Replace("*", FindUsual(name), StringComparison.Ordinal)
+                .Replace(KeysFolder, Path.GetDirectoryName(FindUsual(SidecarFlag)), StringComparison.Ordinal);
+            changed.Add($"--{name}={value}");
         }
 
         if (RotatesOnStartup)
@@ -125,5 +133,8 @@ public sealed record StartChange
         if (KillAtStep is { } step)
             changed.AddRange($"--{NodeCommandLine.KillFlag}", step.ToString(CultureInfo.InvariantCulture));
         return changed.ToImmutable();
+
+        string? FindUsual(string flag) => arguments.SkipWhile(word => word != $"--{flag}").Skip(1)
+            .TakeWhile(word => word is not ['-', ..]).FirstOrDefault();
     }
 }

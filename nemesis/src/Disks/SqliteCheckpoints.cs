@@ -1,6 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Harness.Clusters.Processes;
-using Microsoft.Data.Sqlite;
+using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
@@ -10,14 +9,15 @@ namespace Elastickv.Jepsen.Nemesis.Disks;
 /// </summary>
 internal static class SqliteCheckpoints
 {
-    private const string Journal = "-wal";
-    private const string Index = "-shm";
+    private const string Journal = SqliteFile.Journal, Index = SqliteFile.Index;
 
     public static DiskImage Checkpoint(DiskImage image)
     {
         var databases = image.Files.Where(file => JournalOf(image, file) is not null).ToList();
         var left = image.Files.Where(file => !databases.Exists(database => file.Path == database.Path + Journal || file.Path == database.Path + Index));
-        return image with { Files = [.. left.Select(file => JournalOf(image, file) is { } journal ? Checkpoint(file, journal) : file)] };
+        var merged = left.Select(
+            file => JournalOf(image, file) is { } journal ? file.With(SqliteFile.Edit(file, journal)) : file);
+        return image with { Files = [.. merged] };
     }
 
     public static byte[] Read(this DiskFile file)
@@ -33,21 +33,4 @@ internal static class SqliteCheckpoints
 
     private static DiskFile? JournalOf(DiskImage image, DiskFile database) =>
         image.Files.FirstOrDefault(file => file.Length > 0 && file.Path == database.Path + Journal);
-
-    private static DiskFile Checkpoint(DiskFile database, DiskFile journal)
-    {
-        using var folder = TemporaryFolder.Create("journal");
-        var path = Path.Combine(folder.Path, "database");
-        File.WriteAllBytes(path, database.Read());
-        File.WriteAllBytes(path + Journal, journal.Read());
-        using (var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = path, Pooling = false }.ToString()))
-        {
-            connection.Open();
-            using var command = connection.CreateCommand();
-            command.CommandText = "PRAGMA wal_checkpoint(TRUNCATE)";
-            command.ExecuteNonQuery();
-        }
-
-        return database.With(File.ReadAllBytes(path));
-    }
 }

@@ -36,14 +36,13 @@ internal sealed record KeyChange(
         {
             var (storage, raft) = (cluster.CreateKey(FirstStorage), cluster.CreateKey(FirstRaft));
             var writers = cluster.Nodes.Select(node => new WriterRegistryEntry { FullNodeId = FullNodeId.Of(node.Id) });
-            return new(
-                EncryptionEntryKind.Bootstrap,
+            return Create(
+                new(EncryptionEntryKind.Bootstrap, [.. writers]) { Storage = storage, Raft = raft },
                 storage.Id,
                 [
                     action, .. Describe("storage", storage), .. Describe("raft", raft),
                     .. cluster.Nodes.Select(node => $"--discover-from={node.Admin}"),
-                ],
-                async port => (await port.BootstrapAsync(storage, raft, writers, timeout, stop)).AppliedIndex);
+                ]);
         }
 
         var state = await prober.Scene.Control.GetSidecarStateAsync(leader, timeout, stop);
@@ -56,20 +55,21 @@ internal sealed record KeyChange(
         };
         string[] proposer = [$"--proposer-node-id={self.FullNodeId}", $"--proposer-local-epoch={self.LocalEpoch}"];
         var key = cluster.CreateKey(isRaft ? NextRaft : NextStorage);
-        var purpose = isRaft ? RotateDEKRequest.Types.Purpose.Raft : RotateDEKRequest.Types.Purpose.Storage;
+        var rotation = new KeyChangeCall(EncryptionEntryKind.Rotation, [self]);
         return action switch
         {
-            RolloutAction.EnableStorageEnvelope => new(
-                EncryptionEntryKind.EnableStorageEnvelope, active, [action, .. proposer],
-                async port => (await port.EnableStorageEnvelopeAsync(self, timeout, stop)).AppliedIndex),
-            RolloutAction.EnableRaftEnvelope => new(
-                EncryptionEntryKind.EnableRaftEnvelope, active, [action, .. proposer],
-                async port => (await port.EnableRaftEnvelopeAsync(self, timeout, stop)).AppliedIndex),
-            _ => new(
-                EncryptionEntryKind.Rotation, key.Id,
-                ["rotate-dek", $"--purpose={(isRaft ? "raft" : "storage")}", .. Describe("new", key), .. proposer],
-                async port => (await port.RotateAsync(purpose, key, self, timeout, stop)).AppliedIndex),
+            RolloutAction.EnableStorageEnvelope =>
+                Create(new(EncryptionEntryKind.EnableStorageEnvelope, [self]), active, [action, .. proposer]),
+            RolloutAction.EnableRaftEnvelope =>
+                Create(new(EncryptionEntryKind.EnableRaftEnvelope, [self]), active, [action, .. proposer]),
+            _ => Create(
+                isRaft ? rotation with { Raft = key } : rotation with { Storage = key },
+                key.Id,
+                ["rotate-dek", $"--purpose={(isRaft ? "raft" : "storage")}", .. Describe("new", key), .. proposer]),
         };
+
+        KeyChange Create(KeyChangeCall call, uint id, ImmutableArray<string> command) =>
+            new(call.Kind, id, command, async port => (await call.SendAsync(port, timeout, stop)).Index);
     }
 
     private static string[] Describe(string role, DataKey key) =>

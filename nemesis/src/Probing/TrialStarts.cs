@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -77,8 +76,9 @@ internal sealed record TrialStarts : ProbeFault
 
         public async Task AfterSnapshotAsync(ulong cutover)
         {
-            await ForgeAsync(Probes.StorageEpochExhausted, sidecar => Exhaust(sidecar, "storage"));
-            await ForgeAsync(Probes.RaftEpochExhausted, sidecar => Exhaust(sidecar, "raft"));
+            await ForgeAsync(
+                Probes.StorageEpochExhausted, SidecarEdits.SetEpoch(SidecarEdits.Storage, ushort.MaxValue));
+            await ForgeAsync(Probes.RaftEpochExhausted, SidecarEdits.SetEpoch(SidecarEdits.Raft, ushort.MaxValue));
             await ForgeAsync(Probes.CutoverUnlikeSnapshot, sidecar => sidecar[RaftCutover] = cutover + 1);
             await ForgeAsync(SidecarProbes.CompactedGap, sidecar => sidecar["raft_applied_index"] = cutover - 1);
             await ForgeFieldsAsync();
@@ -107,22 +107,16 @@ internal sealed record TrialStarts : ProbeFault
             TrialVariables = [.. change.TrialVariables, .. KeyServiceHost.NoServiceVariables],
         };
 
-        private static JsonNode ActiveKey(JsonNode sidecar, string purpose) =>
-            sidecar["keys"]![sidecar["active"]![purpose]!.ToString()]!;
-
-        private static void Exhaust(JsonNode sidecar, string purpose) =>
-            ActiveKey(sidecar, purpose)["local_epoch"] = ushort.MaxValue;
-
         private static JsonNode AddKey(JsonNode sidecar, string id) =>
-            sidecar["keys"]![id] = ActiveKey(sidecar, "storage").DeepClone();
+            sidecar["keys"]![id] = SidecarEdits.FindActive(sidecar, SidecarEdits.Storage)!.DeepClone();
 
         private async Task ForgeFieldsAsync()
         {
             await ForgeAsync(SidecarProbes.NoVersion, sidecar => sidecar.AsObject().Remove("version"));
             await ForgeAsync(SidecarProbes.ZeroId, sidecar => AddKey(sidecar, "0"));
             await ForgeAsync(SidecarProbes.TextId, sidecar => AddKey(sidecar, "one"));
-            await ForgeAsync(SidecarProbes.WideEpoch, sidecar => ActiveKey(sidecar, "raft")["local_epoch"] = 1 << 16);
-            await ForgeAsync(SidecarProbes.NoRaftKey, sidecar => sidecar["active"]!["raft"] = 0);
+            await ForgeAsync(SidecarProbes.WideEpoch, SidecarEdits.SetEpoch(SidecarEdits.Raft, 1 << 16));
+            await ForgeAsync(SidecarProbes.NoRaftKey, SidecarEdits.UnsetRaftKey);
             await ForgeAsync(SidecarProbes.WrongPurpose, sidecar =>
                 sidecar["active"]!["storage"] = sidecar["active"]!["raft"]!.DeepClone());
             await ForgeAsync(SidecarProbes.FormerKey, sidecar =>
@@ -165,12 +159,7 @@ internal sealed record TrialStarts : ProbeFault
             await target.RestoreAsync(disk ?? backup, stop);
             var before = await target.ReadSidecarAsync(stop);
             if (edit is not null)
-            {
-                var sidecar = JsonNode.Parse(before)!;
-                edit(sidecar);
-                await target.WriteSidecarAsync(before = Encoding.UTF8.GetBytes(sidecar.ToJsonString()), stop);
-            }
-
+                await target.WriteSidecarAsync(before = SidecarEdits.Apply(before!, edit), stop);
             var answer = await StartAsync(change);
             prober.Record(target, probe, answer);
             if (answer.Result != ProbeResult.Refused || probe.MayBePreempted)

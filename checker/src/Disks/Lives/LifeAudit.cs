@@ -27,6 +27,9 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
     /// <summary>The highest key id that any sidecar has listed, or 0.</summary>
     public uint LastKeyId => Sidecars.SelectMany(sidecar => sidecar.Keys.Keys).DefaultIfEmpty().Max();
 
+    /// <summary>The data keys that a key service has unwrapped, by their wrapped form in Base64.</summary>
+    public ImmutableDictionary<string, byte[]?> Served { get; init; } = ImmutableDictionary<string, byte[]?>.Empty;
+
     private ImmutableArray<Sidecar> Sidecars { get; init; } = [];
 
     private ImmutableHashSet<SealedNonce> Nonces { get; init; } = [];
@@ -53,22 +56,28 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
 
     /// <summary>Returns the <see cref="LifeViolations"/> of a disk that was just added.</summary>
     /// <param name="output">What the node printed before it exited, if it did.</param>
-    public HashSet<string> Check(DecodedDisk disk, string output)
+    /// <param name="locate">Receives the file and the offset of each exposed value or key.</param>
+    public HashSet<string> Check(DecodedDisk disk, string output, Action<string, string>? locate = null)
     {
         var (found, rules) = (new HashSet<string>(StringComparer.Ordinal), new PlacementRules(Phases));
         var keys = ListWrapped(Sidecars).Select(wrapped => Unwrap(Convert.FromBase64String(wrapped))).OfType<byte[]>()
             .Concat(Keks.Select(kek => kek.ToArray())).SelectMany(Spell).ToList();
-        var contents = disk.Image.Files.Select(file => (Places.Of(file.Path), file.ReadContent()))
+        var contents = disk.Image.Files.Select(file => (file.Path, Places.Of(file.Path), file.ReadContent()))
             .Concat(disk.Rows.Where(row => row.Seal == DecodedDisk.Clear)
-                .Select(row => (Place.Store, (ReadOnlyMemory<byte>)row.Plain)))
-            .Append((Place.NodeLog, Encoding.UTF8.GetBytes(output)));
-        foreach (var (place, bytes) in contents)
+                .Select(row => ("a row of the store", Place.Store, (ReadOnlyMemory<byte>)row.Plain)))
+            .Append(("the output", Place.NodeLog, Encoding.UTF8.GetBytes(output)));
+        foreach (var (name, place, bytes) in contents)
         {
-            if (Written.Any(
-                one => !rules.Allows(rules.Rank(one.Phase), place) && bytes.Span.IndexOf(one.Value.Span) >= 0))
-                found.Add(place == Place.RaftLog ? LifeViolations.ClearLog : LifeViolations.ClearStore);
-            if (keys.Exists(key => bytes.Span.IndexOf(key) >= 0))
-                found.Add(LifeViolations.KeyOnDisk);
+            var clear = place == Place.RaftLog ? LifeViolations.ClearLog : LifeViolations.ClearStore;
+            foreach (var one in Written.Where(one => !rules.Allows(rules.Rank(one.Phase), place)))
+                Search(clear, $"the value of {one.Key}", one.Value.Span);
+            keys.ForEach(key => Search(LifeViolations.KeyOnDisk, "a key", key));
+
+            void Search(string violation, string what, ReadOnlySpan<byte> secret)
+            {
+                if (bytes.Span.IndexOf(secret) is >= 0 and var offset && found.Add(violation))
+                    locate?.Invoke($"{what} is readable on {disk.Image.Node}", $"{name}, offset {offset}");
+            }
         }
 
         if (disk.HasUndecryptable)
@@ -76,16 +85,28 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         using var ledger = new NonceLedger();
         foreach (var one in Nonces)
         {
-            if (ledger.Add(one.Key, one.Nonce, new NonceUse(one.Tag, disk.Image, "", 0)) is not null)
-                found.Add(one.Purpose == KeyPurpose.Raft ? LifeViolations.RaftNonce : LifeViolations.StorageNonce);
+            if (ledger.Add(one.Key, one.Nonce, new NonceUse(one.Tag, disk.Image, "", 0)) is not null
+                && found.Add(one.Purpose == KeyPurpose.Raft ? LifeViolations.RaftNonce : LifeViolations.StorageNonce))
+            {
+                locate?.Invoke(
+                    $"two envelopes on {disk.Image.Node} have one nonce",
+                    $"{DecodedDisk.NameNode(one.Nonce.Node)}, epoch {one.Nonce.Epoch}, count {one.Nonce.Count}");
+            }
         }
 
         return found;
     }
 
     /// <summary>Returns the position among <see cref="Keks"/> of the KEK that unwraps a key, or -1.</summary>
-    public int FindKek(ReadOnlyMemory<byte> wrapped) =>
-        Keks.ToList().FindIndex(kek => KeyWrap.Unwrap(kek.Span, wrapped.Span) is not null);
+    public int FindKek(ReadOnlyMemory<byte> wrapped) => FindServed(wrapped) is not null
+        ? 0
+        : Keks.ToList().FindIndex(kek => KeyWrap.Unwrap(kek.Span, wrapped.Span) is not null);
+
+    /// <summary>Returns a key as the first sidecar with its id has listed it, or null.</summary>
+    public ReadOnlyMemory<byte>? FindWrapped(uint id) =>
+        Sidecars.Select(sidecar => sidecar.Keys.GetValueOrDefault(id)?.Wrapped).FirstOrDefault(key => key is not null);
+
+    public byte[]? FindKey(uint id) => FindWrapped(id) is { } wrapped ? Unwrap(wrapped) : null;
 
     private static HashSet<string> ListWrapped(IEnumerable<Sidecar> sidecars) =>
         [.. sidecars.SelectMany(sidecar => sidecar.Keys.Values, (_, key) => Convert.ToBase64String(key.Wrapped.Span))];
@@ -97,6 +118,9 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         Encoding.ASCII.GetBytes(Convert.ToHexStringLower(key)),
     ];
 
-    private byte[]? Unwrap(ReadOnlyMemory<byte> wrapped) =>
-        Keks.Select(kek => KeyWrap.Unwrap(kek.Span, wrapped.Span)).FirstOrDefault(key => key is not null);
+    private byte[]? FindServed(ReadOnlyMemory<byte> wrapped) =>
+        Served.IsEmpty ? null : Served.GetValueOrDefault(Convert.ToBase64String(wrapped.Span));
+
+    private byte[]? Unwrap(ReadOnlyMemory<byte> wrapped) => FindServed(wrapped)
+        ?? Keks.Select(kek => KeyWrap.Unwrap(kek.Span, wrapped.Span)).FirstOrDefault(key => key is not null);
 }

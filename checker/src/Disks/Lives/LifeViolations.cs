@@ -38,6 +38,16 @@ internal static class LifeViolations
     /// <summary>Returns the position of a violation's kind in <see cref="All"/>, or -1 if it is unknown.</summary>
     public static int Rank(string violation) => All.Select(one => one.Kind).ToList().IndexOf(Split(violation).Kind);
 
+    /// <summary>Says what should have held instead.</summary>
+    public static string DescribeExpected(string violation) => Split(violation).Kind switch
+    {
+        KeyOnDisk => "keys are only stored wrapped",
+        StorageNonce or RaftNonce => "each nonce is used once",
+        ClearStore or ClearLog => "every value that is written after the cutover is encrypted",
+        Stops or PeerStops or NotServing => "a node that is undamaged or repaired serves",
+        _ => "every acknowledged value can be read",
+    };
+
     public static string Describe(string violation) =>
         All[Rank(violation)].Meaning + violation[Split(violation).Kind.Length..];
 }

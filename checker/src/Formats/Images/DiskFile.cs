@@ -23,6 +23,12 @@ public sealed record DiskFile(string Path, long Length, Func<Stream> Open)
     /// <summary>Its permission bits, where the capture kept them.</summary>
     public UnixFileMode? Mode { get; init; }
 
+    /// <summary>If set, restoring an image makes a symbolic link to this target in place of the file.</summary>
+    internal string? LinkTarget { get; init; }
+
+    /// <summary>Whether restoring an image makes a named pipe in place of the file.</summary>
+    internal bool IsPipe { get; init; }
+
     /// <summary>The file name, without the <c> (deleted)</c> suffix of an unlinked but open file.</summary>
     public string Name
     {

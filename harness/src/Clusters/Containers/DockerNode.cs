@@ -15,7 +15,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>A node running in a container, whose network namespace is owned by a toolbox container.</summary>
-public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IDisposable
+public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWritableDisk, IDisposable
 {
     private const string LogName = "node.log";
     private const string TrialKek = "trial-kek";
@@ -103,6 +103,8 @@ public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IDispo
     public NodeExit? LastExit => _life is { Ended.IsCompletedSuccessfully: true } ended ? ended.Ended.Result : _earlierExit;
 
     NodePoints? IInstrumentedNode.Points => _parts.Points;
+
+    string? IWritableDisk.LocalSidecar => null;
 
     private NodeSettings Settings => _change.Apply(_parts.Settings);
 
@@ -314,6 +316,14 @@ public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IDispo
         {
             CaptureFolder.Remove(copy);
         }
+    }
+
+    async Task IWritableDisk.ReplaceAsync(string path, IEnumerable<DiskFile> files, CancellationToken stop)
+    {
+        await _parts.Toolbox.RunAsync(["rm", "-rf", NodePaths.OfCopy(path)!], stop, $"{_parts.Owner}");
+        using var archive = ImageArchive.Of(new DiskImage(Id, path, [.. files]), _parts.Owner);
+        await _engine.Containers.WriteArchiveAsync(_container, "/", archive.Finish(), stop);
+        _sidecar.Invalidate();
     }
 
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)

@@ -22,7 +22,12 @@ internal static class ImageArchive
             foreach (var folder in AncestorFolders(path).Where(folders.Add))
                 archive.Folder(folder[1..]);
             using var content = file.Open();
-            archive.File(path[1..], content, file.Mode ?? UsualMode);
+            _ = file switch
+            {
+                { LinkTarget: { } target } => archive.Link(path[1..], target),
+                { IsPipe: true } => archive.Pipe(path[1..]),
+                _ => archive.File(path[1..], content, file.Mode ?? UsualMode),
+            };
         }
 
         return archive;

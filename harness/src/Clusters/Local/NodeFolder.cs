@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
@@ -51,6 +52,7 @@ internal sealed class NodeFolder
     {
         foreach (var folder in new[] { Data, Path.GetDirectoryName(Sidecar)! })
         {
+            Directory.CreateDirectory(folder);
             foreach (var inner in Directory.GetDirectories(folder))
                 Directory.Delete(inner, recursive: true);
             foreach (var file in Directory.GetFiles(folder))
@@ -59,18 +61,39 @@ internal sealed class NodeFolder
     }
 
     /// <summary>Replaces the node's data and sidecar with those of a disk image.</summary>
-    public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
+    public Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
         Wipe();
-        foreach (var file in image.Files)
+        return WriteAsync(image.Files, cancellationToken);
+    }
+
+    /// <inheritdoc cref="IWritableDisk.ReplaceAsync"/>
+    public Task ReplaceAsync(string path, IEnumerable<DiskFile> files, CancellationToken cancellationToken)
+    {
+        var target = Path.Combine(Root, path);
+        if (Directory.Exists(target))
+            Directory.Delete(target, recursive: true);
+        else if (File.Exists(target))
+            File.Delete(target);
+        return WriteAsync(files, cancellationToken);
+    }
+
+    private async Task WriteAsync(IEnumerable<DiskFile> files, CancellationToken cancellationToken)
+    {
+        foreach (var file in files)
         {
             var target = Path.GetFullPath(Path.Combine(Root, file.Path));
             if (file.Path.Split('/')[0] is not ("data" or "encryption"))
                 continue;
             Directory.CreateDirectory(Path.GetDirectoryName(target)!);
             await using var content = file.Open();
-            await SparseCopy.CopyAsync(content, target, cancellationToken);
-            if (file.Mode is { } mode)
+            if (file.LinkTarget is { } link)
+                File.CreateSymbolicLink(target, link);
+            else if (file.IsPipe)
+                await SystemTool.RunAsync("mkfifo", "--mode=600", target);
+            else
+                await SparseCopy.CopyAsync(content, target, cancellationToken);
+            if (file is { Mode: { } mode, LinkTarget: null })
                 File.SetUnixFileMode(target, mode);
         }
     }

@@ -46,10 +46,21 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     }
 
     /// <summary>Starts a node process and appends its output to the log.</summary>
-    public async Task<NodeExecution> StartAsync(ImmutableArray<string> arguments, string folder, LogFile log)
+    /// <param name="maxFileSize">See <see cref="StartChange.MaxFileSize"/>.</param>
+    public async Task<NodeExecution> StartAsync(
+        ImmutableArray<string> arguments, string folder, LogFile log, long? maxFileSize = null)
     {
         var output = new ExitOutput();
-        var process = await SpawnAsync(arguments, folder, line =>
+        var command = new ProcessCommand(path, arguments, folder, environment);
+
+        // The shell counts blocks of 512 bytes. With the signal ignored, a write past the limit returns an error.
+        if (maxFileSize is { } bytes)
+        {
+            var script = $"trap '' XFSZ; ulimit -f {bytes / 512} && exec \"$@\"";
+            command = command with { Program = "sh", Arguments = ["-c", script, "sh", path, .. arguments] };
+        }
+
+        var process = await SpawnAsync(command, line =>
         {
             log.Append(line.Span);
             output.Add(Encoding.UTF8.GetString(line.Span));
@@ -105,7 +116,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
-        var process = await SpawnAsync(arguments, folder, line =>
+        var process = await SpawnAsync(new(path, arguments, folder, environment), line =>
         {
             log?.Append(line.Span);
             AppendOutput(output, line);
@@ -166,11 +177,11 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return File.Exists(interpreter) ? null : $"its interpreter {interpreter} does not exist; correct its first line";
     }
 
-    private async Task<ChildProcess> SpawnAsync(ImmutableArray<string> arguments, string folder, Action<ReadOnlyMemory<byte>> log)
+    private async Task<ChildProcess> SpawnAsync(ProcessCommand command, Action<ReadOnlyMemory<byte>> log)
     {
-        var process = await ChildProcess.StartAsync(new ProcessCommand(path, arguments, folder, environment), registry, log);
+        var process = await ChildProcess.StartAsync(command, registry, log);
         NodeProcesses.Add(process);
-        _folders[process.Pid] = folder;
+        _folders[process.Pid] = command.Folder;
         _ = process.Exited.ContinueWith(_ => _folders.TryRemove(process.Pid, out var _), TaskScheduler.Default);
         return process;
     }

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>A node as a child process on loopback.</summary>
-public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IAsyncDisposable
+public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IWritableDisk, IAsyncDisposable
 {
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
 
@@ -85,6 +85,8 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IAsyn
     public NodeExit? LastExit => _life is { Ended.IsCompletedSuccessfully: true } ended ? ended.Ended.Result : _earlierExit;
 
     NodePoints? IInstrumentedNode.Points => Points;
+
+    string? IWritableDisk.LocalSidecar => _folder.Sidecar;
 
     internal NodePoints? Points { get; init; }
 
@@ -259,6 +261,9 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IAsyn
         Stream Open(DiskFile file) => UnlockedFile.OpenRead(Path.Combine(_folder.Root, file.Path));
     }
 
+    Task IWritableDisk.ReplaceAsync(string path, IEnumerable<DiskFile> files, CancellationToken stop) =>
+        _folder.ReplaceAsync(path, files, stop);
+
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)
     {
         _capture.Discard(Id, label);
@@ -280,7 +285,8 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IAsyn
         using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
-        var life = await Program.StartAsync(Build.CommandLine.Start(Settings, _change), _folder.Root, _log);
+        var life = await Program.StartAsync(
+            Build.CommandLine.Start(Settings, _change), _folder.Root, _log, _change.MaxFileSize);
         _isWiped = false;
         _earlierExit = LastExit;
         _life = life;
