@@ -9,9 +9,8 @@ internal interface ILifeRunner : IAsyncDisposable
     /// Runs a lifecycle test and returns its last step's outcome. The nodes keep running, so that another step can
     /// follow.
     /// </summary>
-    /// <param name="isReplay">Whether to use no stored folder, and to wait longer for a slow node.</param>
     /// <exception cref="ClusterException">The cluster cannot be set up.</exception>
-    Task<LifeOutcome> RunAsync(Life life, bool isReplay, CancellationToken stop);
+    Task<LifeOutcome> RunAsync(Life life, TrialKind kind, CancellationToken stop);
 
     /// <summary>Kills the nodes, but keeps the saved copies of their files.</summary>
     Task StopAsync(CancellationToken stop);

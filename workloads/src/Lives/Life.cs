@@ -4,8 +4,8 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>
-/// A node lifecycle test: a sequence of admin calls, restarts and at most one fault, such as <c>lone, bootstrap,
-/// restart</c>. Its properties assume that the node accepted each valid call.
+/// A sequence of admin calls, restarts and damage, such as <c>lone, bootstrap, restart</c>. Its properties assume that
+/// the node accepted each valid call.
 /// </summary>
 internal sealed class Life
 {
@@ -15,13 +15,16 @@ internal sealed class Life
     {
         (Parent, Step, From) = (parent, step, from);
         (World, Depth) = (parent?.World ?? step.Name, (parent?.Depth ?? -1) + 1);
+        Size = parent?.Size ?? step.Action as ClusterStep.Found ?? new(World == Pair ? 2 : 1, World == Groups ? 2 : 1);
         Fault = step.IsFault ? this : parent?.Fault;
-        Stage = (parent?.Stage ?? "", step.Verb) switch
+        IsDamaged = (step.IsFault && !step.IsHarmless) || (parent?.IsDamaged == true && !IsRepair());
+        IsStopped = step.Action is ClusterStep.Stop || (parent?.IsStopped == true && !step.IsStart);
+        Stage = (parent?.Stage ?? "", (step.Action as KeyCall)?.Verb) switch
         {
-            ("", "bootstrap") => "B",
-            ("B", "enable-storage") => "BS",
-            ("B", "enable-raft") when World != Groups => "BR",
-            ("BR", "enable-storage") or ("BS", "enable-raft") when World != Groups => "BSR",
+            ("", KeyVerb.Bootstrap) => "B",
+            ("B", KeyVerb.EnableStorage) => "BS",
+            ("B", KeyVerb.EnableRaft) when Size.Groups == 1 => "BR",
+            ("BR", KeyVerb.EnableStorage) or ("BS", KeyVerb.EnableRaft) when Size.Groups == 1 => "BSR",
             var (same, _) => same,
         };
     }
@@ -41,13 +44,23 @@ internal sealed class Life
 
     public int Depth { get; }
 
-    /// <summary>This sequence's steps up to and including its fault; null if it has none.</summary>
+    /// <summary>The numbers of nodes and of Raft groups.</summary>
+    public ClusterStep.Found Size { get; }
+
+    /// <summary>This sequence's steps up to and including its last fault; null if it has none.</summary>
     public Life? Fault { get; }
+
+    /// <summary>Whether a fault has struck and has not been repaired, so that the node may refuse to serve.</summary>
+    public bool IsDamaged { get; }
+
+    /// <summary>Whether every node has been killed, so that the steps only change the copies of their files.</summary>
+    public bool IsStopped { get; }
 
     /// <summary>The rollout's progress: B for the bootstrap, S and R for the storage and raft cutovers.</summary>
     public string Stage { get; }
 
-    public bool IsPair => World == Pair;
+    /// <summary>Whether the subject has a leader.</summary>
+    public bool IsPair => Size.Nodes > 1;
 
     public string LastStep => From is null ? Step.Name : $"{Step.Name} @{From}";
 
@@ -58,7 +71,7 @@ internal sealed class Life
     public bool IsFollowerDown => Has("stop-follower", after: LastStart.Depth);
 
     /// <summary>Whether a client write ends the last step. Always true in a two-node cluster.</summary>
-    public bool IsWritten => IsPair || Step.Name == "write";
+    public bool IsWritten => IsPair || Step.Writes;
 
     /// <summary>Whether the last step is a rotation that does not wait for the follower to register.</summary>
     public bool LeavesRegistrationOpen =>
@@ -74,6 +87,12 @@ internal sealed class Life
                 $"a life cannot begin with {LifeSyntax.Quote(steps[0])}: use {string.Join(", ", Worlds)}");
     }
 
+    /// <summary>Begins a life on a cluster of voters, as the <c>START</c> of an admin table does.</summary>
+    public static Life Begin(ClusterStep.Found size) => new(
+        null,
+        new($"{size.Nodes} {size.Groups}", $"start {size.Nodes} nodes with {size.Groups} Raft groups", size, _ => null),
+        null);
+
     public Life Then(LifeStep step, int? from = null) => new(this, step, from);
 
     /// <exception cref="FormatException">The step is unknown or out of place.</exception>
@@ -81,14 +100,20 @@ internal sealed class Life
     {
         var parts = text.Split(" @", 2);
         var step = LifeSteps.Find(parts[0]);
-        int? from = int.TryParse(parts[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var at) ? at : null;
+        int? from = int.TryParse(parts[^1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var at)
+            ? at + (at < 0 ? Depth + 1 : 0)
+            : null;
         var remedy = step switch
         {
             _ when Worlds.Contains(step.Name) => "begin another life with it",
-            { Verb: "old" } when !(from <= Depth) => $"name an earlier step, from @0 to @{Depth}",
+            { Verb: "old" } when !(from >= 0 && from <= Depth) => $"name an earlier step, from @0 to @{Depth}",
             { Verb: not "old" } when parts.Length > 1 => "leave out the @",
             { NeedsPair: true } when !IsPair => $"begin the life with {Pair}",
-            { Verb: "undo" } when Fault is null => "put it after a step that deletes or replaces files",
+            { Start.Repairs: true } when Fault is null => "put it after a step that deletes or replaces files",
+            { Action: ClusterStep.Damage { Edit.Path: null } } when !IsStopped => "put it after the step stop",
+            { Action: not (ClusterStep.Damage or ClusterStep.Stop), IsStart: false } when IsStopped =>
+                "put it after the step start",
+            { Action: KeyCall call } when call.Group > Size.Groups => $"begin the life with {Groups}",
             _ => null,
         };
         return remedy is null
@@ -96,14 +121,34 @@ internal sealed class Life
             : throw new FormatException($"{LifeSyntax.Quote(text)} does not fit here: {remedy}");
     }
 
-    /// <summary>
-    /// Returns this sequence without the intermediate step at <c>depth</c>, or null if that step is the fault.
-    /// </summary>
+    /// <summary>Returns this sequence without the step at <c>depth</c>, or null if the others need that step.</summary>
     public Life? Remove(int depth)
     {
         var steps = ListPrefixes();
-        return steps[depth].Step.IsFault ? null : steps.Skip(depth + 1).Aggregate(
-            steps[depth - 1], (life, next) => life.Then(next.Step, next.From >= depth ? next.From - 1 : next.From));
+        return steps[depth] is { Step.IsFault: true } or { IsStopped: true } or { Parent.IsStopped: true }
+            ? null
+            : steps.Skip(depth + 1).Aggregate(
+                steps[depth - 1], (life, next) => life.Then(next.Step, next.From >= depth ? next.From - 1 : next.From));
+    }
+
+    /// <summary>
+    /// Lists this sequence on one node with one group, and with the usual key ids, where that is another.
+    /// </summary>
+    public IEnumerable<Life> ListPlainer()
+    {
+        var steps = ListPrefixes(after: 0);
+        if (World != Lone
+            && steps.TrueForAll(life => life.Step is { NeedsPair: false, Action: not KeyCall { Group: > 1 } }))
+        {
+            // Each step of a pair ends with a write.
+            var start = Parse(IsPair ? $"{Lone}, write" : Lone);
+            yield return steps.Aggregate(start, (life, next) => IsPair && !next.IsStopped
+                ? life.Then(next.Step, (2 * next.From) + 1).Then("write")
+                : life.Then(next.Step, next.From));
+        }
+
+        if (Has("bootstrap other-ids"))
+            yield return Parse($"{this}".Replace("bootstrap other-ids", "bootstrap", StringComparison.Ordinal));
     }
 
     /// <summary>Returns this sequence truncated at each step later than step <c>after</c>, shortest first.</summary>
@@ -115,6 +160,10 @@ internal sealed class Life
         return prefixes;
     }
 
+    /// <summary>Lists the faults that have not been repaired, the latest first.</summary>
+    public List<Life> ListFaults() =>
+        [.. ListPrefixes().AsEnumerable().Reverse().TakeWhile(life => life.IsDamaged).Where(life => life.Step.IsFault)];
+
     /// <summary>Checks whether any step later than step <c>after</c> has this name or first word.</summary>
     public bool Has(string step, int after = -1) =>
         Depth > after && (Step.Name == step || Step.Verb == step || Parent?.Has(step, after) == true);
@@ -125,11 +174,20 @@ internal sealed class Life
     /// </summary>
     public string FormatForTriggers() => string.Join(", ", ListPrefixes().Select(life => life.From is { } from
         ? $"{life.Step.Name} <{string.Join(' ', life.Parent!.ListPrefixes(from).Select(one => one.Step.Name))}>"
-        : life.Step.Name));
+        : life.Step.TriggerName).Where(name => name is not ""));
 
     /// <summary>Returns a numbered line in plain words for each step.</summary>
     public IEnumerable<string> Describe() =>
         ListPrefixes().Select(life => $"{life.Depth}. {life.Step.Meaning} {life.From}".TrimEnd());
 
     public override string ToString() => string.Join(", ", ListPrefixes().Select(life => life.LastStep));
+
+    /// <summary>
+    /// Checks whether the last step undoes all damage: by putting files back, or by following a start with wrong flags
+    /// with a usual one. A wrong call cannot be undone.
+    /// </summary>
+    private bool IsRepair() => Step.Start is { Retries: false } start && (start.Repairs
+        ? Parent!.ListFaults().TrueForAll(fault => fault.Step.Edit is not null || fault.Step.IsStart)
+        : Parent!.ListFaults() is [{ Step.Start.Edit: null } only]
+            && Parent.ListPrefixes(only.Depth).TrueForAll(life => life.Step.Start is { Retries: true }));
 }

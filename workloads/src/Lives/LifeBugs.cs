@@ -39,6 +39,9 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
                     throw new FormatException("the trigger matches every life: name the steps that provoke the bug");
                 if (rule.Shows.Any(violation => LifeViolations.Rank(violation ?? "") < 0))
                     throw new FormatException($"a violation is unknown: use {string.Join(", ", ListKinds())}");
+                if (!rule.Signs.All(sign => LifeOutcome.Fields.Contains(LifeViolations.Split(sign ?? "").Kind)))
+                    throw new FormatException(
+                        $"a sign names no field: begin it with {string.Join(", ", LifeOutcome.Fields)}");
                 if (!rule.Shortest.All(life => rule.IsTriggeredBy(Life.Parse(life ?? "").FormatForTriggers())))
                     throw new FormatException("the trigger does not match a shortest life: correct one of them");
             }
@@ -63,13 +66,32 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
             && old[change.Field].Any(fact => one.Describes(change.Field, fact, change.Fact)));
 
     /// <summary>
-    /// Checks whether a bug fix explains a changed test outcome. The test must trigger the bug. If only the base
-    /// build exits, that exit must be the bug's own. If both do, a new guard may precede an old one. A crash
-    /// is not a guard.
+    /// Checks whether an outcome shows a bug: by a violation, an exit or a sign that its entry lists.
     /// </summary>
-    public bool IsOutcomeOfFix(LifeTrial trial) => !trial.HasNewCrashOnDamage
-        && Gone.SelectMany(issue => issue.Lives).Any(rule =>
-            rule.IsTriggeredBy(trial.Life.FormatForTriggers())
-            && (trial is not { Base.Exit: { } exit, Candidate.Exit: null }
-                || rule.Covers($"{LifeViolations.Stops}: {exit}")));
+    public static bool Shows(KnownIssue issue, Life life, LifeOutcome? outcome) => outcome is not null
+        && issue.Lives.Any(rule => rule.IsTriggeredBy(life.FormatForTriggers())
+            && (outcome[LifeOutcome.Violations].Any(rule.Covers) || CoversExit(rule, outcome)
+                || rule.Signs.Select(LifeViolations.Split).Any(sign =>
+                    outcome[sign.Kind].Any(fact => fact.Contains(sign.Detail, StringComparison.Ordinal)))));
+
+    /// <summary>
+    /// Checks whether a fix explains a changed outcome. The base must show the fixed bug in this step or an earlier
+    /// one, unless the rule names no effect, or the candidate only refuses the damage that triggers the bug. A guard
+    /// of the base must stay, and a crash is no guard.
+    /// </summary>
+    /// <param name="showedEarlier">Tells whether the base has shown a bug in an earlier step of this life.</param>
+    public bool IsOutcomeOfFix(LifeTrial trial, Func<KnownIssue, bool>? showedEarlier = null)
+    {
+        var (life, old, now, _) = trial;
+        var isGuard = life.IsDamaged && now.Exit is not null && (life.Step.IsStart || old?.Exit is not null);
+        return !trial.HasNewCrashOnDamage && Gone.Any(issue => issue.Lives
+            .Where(rule => rule.IsTriggeredBy(life.FormatForTriggers()))
+            .Any(rule => old?.Exit is not null && now.Exit is null
+                ? CoversExit(rule, old)
+                : isGuard || (rule.Shows.IsEmpty && rule.Signs.IsEmpty) || Shows(issue, life, old)
+                    || showedEarlier?.Invoke(issue) == true));
+    }
+
+    private static bool CoversExit(IssueLives rule, LifeOutcome outcome) =>
+        outcome.Exit is { } exit && rule.Covers($"{LifeViolations.Stops}: {exit}");
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -23,15 +24,15 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
     /// </summary>
     public string? Returns { get; init; }
 
-    /// <summary>
-    /// Whether one occurrence confirms this difference, because neither load nor a known race can explain it.
-    /// </summary>
-    public bool CountsOnce { get; init; }
-
     /// <summary>The key that groups differences into one reported cause.</summary>
     public string Kind => Returns ?? $"{Field} {IsAdded} {Digits.Replace(Fact, "N")}";
 
     public bool IsViolation => Field == LifeOutcome.Violations;
+
+    /// <summary>Whether the candidate's node has exited, which a timer can also cause.</summary>
+    public bool IsExit => IsAdded && (IsViolation
+        ? LifeViolations.Split(Fact).Kind is LifeViolations.Stops or LifeViolations.PeerStops
+        : LifeOutcome.IsExit(Fact));
 
     [GeneratedRegex("[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Digits { get; }
@@ -59,10 +60,16 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             .Select(fact => new LifeChange(trial, name, fact, isAdded));
     }
 
-    /// <summary>Checks whether a replay confirms this difference between the candidate and base builds.</summary>
-    public bool Survives(LifeTrial replay) =>
-        (Returns is not null || replay.Base?[Field].Contains(Fact) != IsAdded)
-        && (CountsOnce || replay.Candidate[Field].Contains(Fact) == IsAdded);
+    /// <summary>Counts how often each build has had this fact, or has lacked it.</summary>
+    public Tally Count(IEnumerable<LifeTrial> all)
+    {
+        var trials = all.Where(one => one.Kind != TrialKind.Rested || IsViolation || IsExit).ToList();
+        var baseHits = trials.Count(one => one.Base?[Field].Contains(Fact) == IsAdded);
+        return new(
+            trials.Count,
+            trials.Count(one => one.Candidate[Field].Contains(Fact) == IsAdded),
+            trials.TrueForAll(one => one.Base is null) ? null : baseHits);
+    }
 
     public TwinDifference Describe()
     {
@@ -81,7 +88,9 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             IsOfLife = true,
             Life = IsViolation ? $"{Trial.Life}" : null,
             Violation = IsViolation ? Fact : null,
-            Evidence = IsAdded ? Trial.Candidate.Evidence.Lines : [],
+            Expected = IsViolation && IsAdded ? LifeViolations.DescribeExpected(Fact) : null,
+            Actual = IsViolation && IsAdded ? $"on {NameNode()}, {LifeViolations.Describe(Fact)}" : null,
+            Evidence = IsViolation && !IsAdded ? [] : Trial.Candidate.Evidence.Lines,
             Wrong = wrong,
             MayBeIntended = wrong is NeedsApproval or StoredNeedsApproval,
             Returns = Returns,
@@ -90,20 +99,25 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
         };
     }
 
+    private string NameNode() => Trial.Candidate.Nodes is [var first, ..] nodes
+        ? (Fact.StartsWith(LifeViolations.PeerStops, StringComparison.Ordinal) ? first : nodes[^1]).Id
+        : "the candidate";
+
     private (string Cause, string? Wrong) Explain() => Field switch
     {
         LifeOutcome.Violations =>
             (LifeViolations.Describe(Fact), "it breaks an invariant, which no approval can allow"),
         LifeOutcome.Status when Trial.HasNewCrashOnDamage =>
             ("a damaged node crashes", "the base's node did not crash"),
-        LifeOutcome.Status when !IsAdded && Trial.Life.Fault is not null =>
+        LifeOutcome.Status when !IsAdded && Trial.Life.IsDamaged =>
             ("a damaged node runs that was refused before", "a guard no longer refuses this node"),
         LifeOutcome.Status when Trial is { Base.Exit: not null, Candidate.Exit: not null } =>
             ("a node is refused for another reason", null),
         LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck when IsAdded && !Trial.Life.Step.IsStart =>
             ($"{Trial.Life.Step.Verb} now stops or stalls a node", "the base's node kept running"),
-        LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck =>
-            (IsAdded ? "a node stops or stalls that ran before" : "a node runs that stopped or stalled before", null),
+        LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck => IsAdded
+            ? ("a node stops or stalls that ran before", NeedsApproval)
+            : ("a node runs that stopped or stalled before", null),
         LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old
             && old.IsRefused != Trial.Candidate.IsRefused =>
             ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}",
@@ -111,6 +125,9 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
         LifeOutcome.Answer => ($"{Trial.Life.Step.Verb} answers differently", null),
         LifeOutcome.Report =>
             ("admin queries report a different encryption state", NeedsApproval),
+        LifeOutcome.Leftovers => ("a node that exits leaves other files or another exit code", null),
+        LifeOutcome.Reads when Trial.Life.Has("rows") =>
+            ("a row that was changed on the disk is read differently", NeedsApproval),
         LifeOutcome.Writes or LifeOutcome.Reads or LifeOutcome.Queries => ($"{Field} are answered differently", null),
         _ => ($"the node stores {(Field == LifeOutcome.Rows ? "other" : "another")} {Field}", StoredNeedsApproval),
     };

@@ -1,42 +1,45 @@
-using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>
-/// Runs short node lifecycle tests within a time budget, comparing their outcomes with the base build's, if any.
-/// </summary>
+/// <summary>Runs lives within a time budget, and compares their outcomes with the base's, if there is one.</summary>
 /// <remarks>
 /// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of fixed bugs come
-/// first, and those of open bugs after tier 0. <see cref="LifeExplorer"/> hands out the other lives, each
-/// <see cref="LifeLane"/> runs them, and <see cref="LifeFindings"/> decides what counts. A life is continued only while
-/// it has no violation and no failing difference, so that a cause is not reported again through its effects.
+/// first, then tier 0, the shortest lives of open bugs, and the guard cases. <see cref="LifeExplorer"/> hands out the
+/// tiers, each <see cref="LifeLane"/> runs them, and <see cref="LifeFindings"/> decides what counts. A life is
+/// continued
+/// only while it has no violation and no failing difference, so that a cause is not reported again through its effects.
 /// </remarks>
 internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bugs, TimeProvider time)
 {
-    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10), ProgressPause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(15), ProgressPause = TimeSpan.FromSeconds(30);
 
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
     private readonly long _began = time.GetTimestamp();
-    private int _steps, _equal, _decrypted, _longest, _tier;
+    private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
+    private int _steps, _equal, _decrypted, _longest, _tier, _cases, _skippedCases;
+    private long? _casesBegan;
     private bool _hasRunListed;
+    private LifeReplays _replays = null!;
 
     public required TimeSpan Budget { get; init; }
 
     public int LastTier { get; init; } = LifeExplorer.Tiers - 1;
 
-    /// <summary>
-    /// Whether the highest-priority tests (tier 0) and the known bugs' lives may overrun the time budget. Tier 0 must
-    /// then finish for a conclusive result.
-    /// </summary>
-    public bool NeedsFirstTier { get; init; }
+    /// <summary>Whether tier 0, the known bugs' lives and the guard cases may overrun the time budget.</summary>
+    public bool MayOverrun { get; init; }
+
+    public IReadOnlyList<GuardCase> Guards { get; init; } = [];
+
+    /// <summary>Where the trials and the files of findings are stored; null for nowhere.</summary>
+    public LifeLog? Log { get; init; }
 
     public ApprovedChanges? Approved { get; init; }
 
     public Action<string> Progress { get; init; } = _ => { };
 
-    /// <inheritdoc cref="LifeFindings.Proven"/>
+    /// <inheritdoc cref="LifeReplays.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
 
     public int Steps => _steps;
@@ -44,67 +47,120 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
     public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
     {
-        var findings = new LifeFindings(bugs, one => empty.Fails(one) && Approved?.Covers(one) != true, Print)
+        var findings = new LifeFindings(bugs, one => empty.Fails(one) && Approved?.Covers(one) != true)
         {
-            Proven = Proven,
+            KeepFiles = trial => Log?.KeepFiles(trial),
         };
+        _replays = new LifeReplays(findings, Record, Print) { Proven = Proven };
+        lanes.ToList().ForEach(lane => lane.BaseLacks = lanes[0].BaseLacks);
         var explorer = new LifeExplorer(empty.Seed);
-        await using var ticker = time.CreateTimer(
-            _ => Print($"{_steps} steps, now in tier {_tier}"), state: null, ProgressPause, ProgressPause);
+        await using var ticker =
+            time.CreateTimer(_ => Print(DescribeProgress()), state: null, ProgressPause, ProgressPause);
         await ForEachAsync(LifeBugs.ListShortest(bugs.Closed), RunListedAsync);
         await ForEachAsync(Life.Worlds.Select(Life.Parse), (start, lane) => ExtendAsync([start], lane));
-        while (_tier <= LastTier && !IsOver(findings))
+        for (; _tier <= LastTier && !IsOver(); _tier += IsOver() ? 0 : 1)
         {
             if (_tier == 1)
-                await ForEachAsync(LifeBugs.ListShortest(bugs.Open), RunListedAsync);
+            {
+                var phases = Guards.Select(one => one.Phase).DistinctBy(phase => $"{phase}");
+                await ForEachAsync(LifeBugs.ListShortest(bugs.Open).Concat(phases), RunListedAsync);
+                _casesBegan = time.GetTimestamp();
+                await ForEachAsync(Guards, (one, lane) => RunGuardAsync(one, lane, stop));
+            }
+
             _hasRunListed = _tier > 0;
             await DispatchAsync(TakeBatch, stop);
-            _tier += IsOver(findings) ? 0 : 1;
         }
 
-        return Summarize(empty, findings, explorer);
+        var summary = Summarize(empty, explorer);
+        Log?.End(summary);
+        return findings.AddTo(summary);
 
-        Task ForEachAsync(IEnumerable<Life> lives, Func<Life, LifeLane, Task> run)
+        void Record(LifeTrial trial)
         {
-            var left = new Queue<Life>(lives);
+            Log?.Add(trial);
+            findings.Add(trial);
+        }
+
+        Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run)
+        {
+            var left = new Queue<T>(items);
             return DispatchAsync(
-                lane => !IsOver(findings) && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
+                lane => !IsOver() && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
         }
 
         async Task RunListedAsync(Life whole, LifeLane lane)
         {
             var trials = new List<LifeTrial>();
             foreach (var life in whole.ListPrefixes())
-                trials.Add(await lane.RunAsync(life, isReplay: false, stop));
-            await CheckAsync(trials, lane, findings, stop);
+                trials.Add(await _replays.RunAsync(life, TrialKind.First, lane, stop));
+            await CheckAsync(trials, lane, stop);
         }
 
         Func<Task>? TakeBatch(LifeLane lane)
         {
             List<Life> batch;
             lock (_taken)
-                batch = IsOver(findings) ? [] : explorer.Take(_tier, lane);
+                batch = IsOver() ? [] : explorer.Take(_tier, lane);
             return batch is [] ? null : () => ExtendAsync(batch, lane);
         }
 
         async Task ExtendAsync(List<Life> batch, LifeLane lane)
         {
-            foreach (var life in batch.TakeWhile(_ => !IsOver(findings)))
+            foreach (var life in batch.TakeWhile(_ => !IsOver()))
             {
                 var trials = await RunWithFollowUpsAsync(life, lane, stop);
-                Offer(await CheckAsync(trials, lane, findings, stop), explorer, lane);
+                Offer(await CheckAsync(trials, lane, stop), explorer, lane);
             }
         }
     }
 
-    private static async Task<List<LifeTrial>> RunWithFollowUpsAsync(Life life, LifeLane lane, CancellationToken stop)
+    private async Task<List<LifeTrial>> RunWithFollowUpsAsync(Life life, LifeLane lane, CancellationToken stop)
     {
-        List<LifeTrial> trials = [await lane.RunAsync(life, isReplay: false, stop)];
+        List<LifeTrial> trials = [await _replays.RunAsync(life, TrialKind.First, lane, stop)];
         while (trials[^1] is { Candidate: { HasExit: false, IsUnsupported: false } last, Life: var done }
             && !(done.IsPair && (last.IsRefused || last[LifeOutcome.Stuck].Count > 0))
             && LifeOffers.FindFollowUp(done) is { } next)
-            trials.Add(await lane.RunAsync(next, isReplay: false, stop));
+            trials.Add(await _replays.RunAsync(next, TrialKind.First, lane, stop));
         return trials;
+    }
+
+    private async Task RunGuardAsync(GuardCase guard, LifeLane lane, CancellationToken stop)
+    {
+        var trials = new List<LifeTrial>();
+        foreach (var life in guard.Life.ListPrefixes(after: guard.Phase.Depth).Where(life => !life.IsStopped))
+        {
+            // Nothing but a start reaches a node that has exited.
+            if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
+                continue;
+            trials.Add(await _replays.RunAsync(life, TrialKind.First, lane, stop));
+            if (trials[^1].Candidate.IsUnsupported)
+                break;
+        }
+
+        var last = trials[^1];
+        await CheckAsync(trials, lane, stop);
+        lock (_taken)
+        {
+            _cases++;
+            _skippedCases += last.Candidate.IsUnsupported ? 1 : 0;
+            _lacking.UnionWith(last.Candidate.IsUnsupported ? [last.Candidate.Lacks ?? last.Life.Step.Name] : []);
+        }
+    }
+
+    private string DescribeProgress()
+    {
+        if (_casesBegan is { } began && _cases > 0 && _cases < Guards.Count)
+        {
+            var rest = time.GetElapsedTime(began) * (Guards.Count - _cases) / _cases;
+            return $"{_cases} of {Guards.Count} guard cases, {Format(rest)} left";
+        }
+
+        var left = Budget - time.GetElapsedTime(_began);
+        return $"{_steps} steps, now in tier {_tier}{(left > TimeSpan.Zero ? $", {Format(left)} left" : "")}";
+
+        static string Format(TimeSpan span) =>
+            span.TotalSeconds < 90 ? $"{span.TotalSeconds:0} s" : $"{span.TotalMinutes:0} min";
     }
 
     /// <summary>Assigns jobs to idle workers until none is left. A finished job may create new ones.</summary>
@@ -130,13 +186,12 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         }
     }
 
-    private bool IsOver(LifeFindings findings) => findings.IsFull || time.GetElapsedTime(_began)
-        >= (NeedsFirstTier && !_hasRunListed && findings.Failures == 0 ? Budget + MaxOvertime : Budget);
+    private bool IsOver() => _replays.IsFull || time.GetElapsedTime(_began)
+        >= (MayOverrun && !_hasRunListed && _replays.Failures == 0 ? Budget + MaxOvertime : Budget);
 
-    private async Task<List<LifeTrial>> CheckAsync(
-        List<LifeTrial> trials, LifeLane lane, LifeFindings findings, CancellationToken stop)
+    private async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
-        var passed = await findings.CheckAsync(trials, lane, stop);
+        var passed = await _replays.CheckAsync(trials, lane, stop);
         lock (_taken)
         {
             _steps += trials.Count;
@@ -160,8 +215,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         {
             if (trials is [{ Candidate.IsUnsupported: true, Life.Step.Name: var name }, ..])
                 explorer.Unsupported.Add(name);
-            foreach (var (life, _, now) in trials.TakeWhile(
-                one => !one.Candidate.IsRefused && one.Base?.IsUnsupported != true))
+            foreach (var (life, _, now, _) in trials.TakeWhile(one => !one.Candidate.IsRefused))
             {
                 if (now.Exit is not null || now[LifeOutcome.Violations].Count + now[LifeOutcome.Stuck].Count == 0)
                     explorer.Add(life, now.Exit, lane);
@@ -169,7 +223,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         }
     }
 
-    private TwinReport Summarize(TwinReport empty, LifeFindings findings, LifeExplorer explorer)
+    /// <summary>Says what was covered, and what was not.</summary>
+    private TwinReport Summarize(TwinReport empty, LifeExplorer explorer)
     {
         string[] covered =
         [
@@ -179,30 +234,33 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             "each step with each feature of a state",
             "each step from each distinct state",
         ];
-        var why = findings.IsFull ? $"after {findings.Failures} failures"
+        var why = _replays.IsFull ? $"after {_replays.Failures} failures"
             : _tier > LastTier ? "for the nightly" : "for lack of time";
-        var isVacuous = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"]);
-        var left = findings.ListVarying().ToList();
-        if (explorer.Unsupported.Count > 0)
-            left.Insert(0, $"the build lacks {string.Join(", ", explorer.Unsupported)}");
-        if (_tier < covered.Length)
-            left.Insert(0, $"tier {_tier} ({covered[_tier]}) is left unfinished, {why}");
-        var done = $"{_steps} steps were checked in lives of up to {_longest}, "
-            + $"with {_taken.Count} of {LifeSteps.All.Length} kinds of step"
+        string?[] left =
+        [
+            _tier < covered.Length ? $"tier {_tier} ({covered[_tier]}) is left unfinished, {why}" : null,
+            explorer.Unsupported.Count > 0 ? $"the build lacks {string.Join(", ", explorer.Unsupported)}" : null,
+            _skippedCases > 0
+                ? $"{_skippedCases} guard cases need what the build or the driver lacks: {string.Join(", ", _lacking)}"
+                : null,
+        ];
+        var kinds = LifeSteps.All.Count(step => _taken.Contains(step.Name));
+        var done = $"{_steps} steps were checked in lives of up to {_longest}, with {kinds} of {LifeSteps.All.Length} "
+            + $"kinds of step{(_cases == 0 ? "" : $" and {_cases - _skippedCases} of {Guards.Count} guard cases")}"
             + (_tier == 0 ? "" : $". Covered: {string.Join("; ", covered.Take(_tier))}");
-        var compared = new TwinProtocol(LifeChange.Protocol, _equal, _decrypted, _taken.Count, []);
+        var doubt = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
+            ? $"the shortest lives were not all run: {_steps} steps were"
+            : _cases < Guards.Count ? $"only {_cases} of the {Guards.Count} guard cases that follow tier 0 were run"
+            : null;
         return empty with
         {
-            Protocols = NeedsFirstTier || _decrypted > 0 ? [compared] : [],
-            Differences = [.. findings.Differences],
-            Doubts = NeedsFirstTier && isVacuous ? [$"the shortest lives were not all run: {_steps} steps were"] : [],
-            NotCompared = Label(left),
-            Notes = Label(findings.ListNotes().Prepend(done)),
+            Protocols =
+                MayOverrun || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
+            Doubts = doubt is null ? [] : [MayOverrun ? doubt : $"{doubt}; give the comparison two minutes or more"],
+            NotCompared = [.. left.OfType<string>().Select(LifeFindings.Label)],
+            Notes = [LifeFindings.Label(done)],
         };
-
-        static ImmutableArray<string> Label(IEnumerable<string> lines) =>
-            [.. lines.Select(line => $"{LifeChange.Protocol}: {line}")];
     }
 
-    private void Print(string line) => Progress($"{LifeChange.Protocol}: {line}");
+    private void Print(string line) => Progress(LifeFindings.Label(line));
 }

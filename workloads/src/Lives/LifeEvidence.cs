@@ -33,6 +33,9 @@ internal sealed partial class LifeEvidence
 
     public void AddFailure(string subject, string error) => _failures.Add($"{subject}: {error}");
 
+    /// <summary>Adds lines that were stored.</summary>
+    public void AddLines(IEnumerable<string> lines) => _logs.AddRange(lines);
+
     public void AddLog(string node, IEnumerable<string> lines) =>
         _logs.AddRange(lines.Select(line => $"log of {node}: {line}"));
 }

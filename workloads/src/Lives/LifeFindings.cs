@@ -1,202 +1,221 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Lives;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>
-/// Collects the violations and differences between builds that node lifecycle tests find. Confirms them by replay and
-/// keeps one per cause.
+/// Decides what the trials of lives mean. It runs nothing, so <c>judge</c> gets the same result from stored trials.
 /// </summary>
+/// <remarks>Only the trials with a violation or a difference, and the repeats, are kept. It is thread-safe.</remarks>
 /// <param name="fails">Returns whether a difference fails the comparison, given the approved changes.</param>
-internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fails, Action<string> progress)
+internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fails)
 {
-    /// <summary>
-    /// The number of replays that confirm a difference. A random 50:50 outcome is wrongly confirmed about once in 4,000
-    /// times.
-    /// </summary>
-    private const int Replays = 6;
+    private readonly OrderedDictionary<string, List<LifeTrial>> _trials = new(StringComparer.Ordinal);
+    private readonly List<LifeTrial> _examples = [];
+    private readonly Dictionary<string, LifeChange> _fixes = new(StringComparer.Ordinal);
+    private readonly ImmutableArray<KnownIssue> _proved = [.. bugs.Gone];
+    private readonly Lock _lock = new();
 
-    private const int MaxFailures = 5;
+    public LifeBugs Bugs { get; private set; } = bugs;
 
-    private readonly ConcurrentDictionary<string, TwinDifference> _found = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Life> _known = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Life> _unlisted = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Life> _varying = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _tried = new(StringComparer.Ordinal);
-    private readonly AsyncLock _confirming = new();
-    private LifeBugs _bugs = bugs;
+    /// <summary>Writes the disks and logs of a finding, and returns the name of their folder; null for none.</summary>
+    public Func<LifeTrial, string?> KeepFiles { get; init; } = _ => null;
 
-    /// <summary>The causes, shortest first. A bug that still shows in some life is not reported as fixed.</summary>
-    public IEnumerable<TwinDifference> Differences => _found.Values
-        .Where(one => one.Fixes is not { } id || !_found.ContainsKey(id))
-        .OrderBy(one => one.Requests.Length).ThenBy(one => one.Cause, StringComparer.Ordinal);
-
-    /// <summary>
-    /// A callback for each difference between builds that fails the comparison, once its test is confirmed and
-    /// minimized.
-    /// </summary>
-    public Action<TwinDifference>? Proven { get; init; }
-
-    public int Failures => _found.Values.Count(fails);
-
-    /// <summary>Whether enough distinct failures were found to end the search.</summary>
-    public bool IsFull => Failures >= MaxFailures;
-
-    /// <summary>
-    /// Describes the differences between builds that did not repeat or that also occur within the base build.
-    /// </summary>
-    public IEnumerable<string> ListVarying() =>
-        _varying.Select(one => $"{one.Key} after {one.Value}: it did not repeat, or the base varies too");
-
-    /// <summary>Describes the tolerated violations: known issues, and those that the base build shares.</summary>
-    public IEnumerable<string> ListNotes() => _unlisted.DistinctBy(one => one.Key.Split('\n')[0])
-        .Select(one =>
-            $"not listed, but also in the base: {LifeViolations.Describe(one.Key.Split('\n')[0])} ({one.Value})")
-        .Concat(_known.IsEmpty
-            ? [] : [$"known bugs seen: {string.Join(", ", _known.Keys.Order(StringComparer.Ordinal))}"]);
-
-    /// <summary>
-    /// Checks the results of a lifecycle test's steps, replaying suspicious ones. Returns the results of the steps from
-    /// which the test may be extended.
-    /// </summary>
-    public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
+    public void Add(LifeTrial trial)
     {
-        foreach (var trial in trials.Where(trial => trial.Base is not null && $"{trial.Base}" != $"{trial.Candidate}"))
-            await DetectFixesAsync(trial.Life, lane, stop);
-
-        // A violation says more than the difference that led to it, so violations come first.
-        foreach (var list in (Func<LifeTrial, IEnumerable<LifeChange>>[])[ListViolations, ListDifferences])
+        lock (_lock)
         {
-            for (var at = 0; at < trials.Count; at++)
+            var (name, life) = ($"{trial.Life}", trial.Life);
+            if (trial.Kind == TrialKind.Example)
+                _examples.Add(trial);
+            else if (_trials.TryGetValue(name, out var earlier))
+                earlier.Add(trial);
+            else if (trial.Kind != TrialKind.First || trial.Differs
+                || trial.Candidate[LifeOutcome.Violations].Count > 0)
+                _trials.Add(name, [trial]);
+            if (trial.Base is null || !trial.Differs)
+                return;
+            foreach (var issue in Bugs.ListTriggered(life).Where(issue => !_fixes.ContainsKey(issue.Id)
+                && LifeBugs.ListShortest([issue]).Any(shortest => $"{shortest}" == name)
+                && DecideFix(issue, life) == Ruling.Fails).ToList())
             {
-                if (list(trials[at]).ToList() is not [_, ..] changes)
-                    continue;
-                if (await ConfirmAsync(changes, lane, stop) is not { } latest)
-                    return [.. trials.Take(at).TakeWhile(trial => !ListDifferences(trial).Any())];
-                trials[at] = latest;
-            }
-        }
-
-        return trials;
-    }
-
-    private static void KeepShortest(ConcurrentDictionary<string, Life> lives, string key, Life life) =>
-        lives.AddOrUpdate(key, (_, found) => found, (_, old, found) => found.Depth < old.Depth ? found : old, life);
-
-    /// <summary>Tests whether the candidate fixes a listed bug that this life triggers, once for each bug.</summary>
-    private async Task DetectFixesAsync(Life life, LifeLane lane, CancellationToken stop)
-    {
-        using var turn = await _confirming.TakeAsync(stop);
-        foreach (var issue in _bugs.ListTriggered(life).Where(issue => _tried.Add(issue.Id)))
-        {
-            foreach (var shortest in LifeBugs.ListShortest([issue]))
-                await DetectFixAsync(issue, shortest, lane, stop);
-        }
-    }
-
-    /// <summary>
-    /// Records a bug as fixed if its shortest test always reproduces it on the base build and never on the candidate.
-    /// </summary>
-    private async Task DetectFixAsync(KnownIssue issue, Life life, LifeLane lane, CancellationToken stop)
-    {
-        var trial = await lane.RunAsync(life, isReplay: false, stop);
-        for (var count = 0; count < Replays && IsFixed() && !_bugs.Gone.Contains(issue); count++)
-            trial = await lane.RunAsync(life, isReplay: true, stop);
-        if (!IsFixed())
-            return;
-        ImmutableInterlocked.Update(ref _bugs, old => old with { Gone = old.Gone.Add(issue) });
-        var shown = new LifeChange(trial, LifeOutcome.Violations, Find(trial.Base)!, IsAdded: false).Describe();
-        _found.TryAdd($"fixes {issue.Id}", shown with { Fixes = issue.Id, Wrong = null });
-
-        bool IsFixed() => Find(trial.Base) is not null && Find(trial.Candidate) is null;
-
-        string? Find(LifeOutcome? side) => side?[LifeOutcome.Violations]
-            .FirstOrDefault(violation => LifeBugs.Find([issue], life, violation) is not null);
-    }
-
-    private IEnumerable<LifeChange> ListDifferences(LifeTrial trial) =>
-        _bugs.IsOutcomeOfFix(trial) ? [] : LifeChange.ListDifferences(trial).Where(one => !_bugs.IsCorrected(one));
-
-    private IEnumerable<LifeChange> ListViolations(LifeTrial trial)
-    {
-        var life = trial.Life;
-        foreach (var violation in trial.Candidate[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
-        {
-            var known = LifeBugs.Find(_bugs.Open, life, violation);
-            var closed = known is null ? LifeBugs.Find(_bugs.Closed, life, violation) : null;
-            var (inBase, key) =
-                (trial.Base?[LifeOutcome.Violations].Contains(violation), $"{violation}\n{life.Fault?.Step.Name}");
-            if (known is not null && (inBase != false || _bugs.IsOutcomeOfFix(trial)))
-                KeepShortest(_known, known.Id, life);
-            else if (inBase == true && closed is null)
-                KeepShortest(_unlisted, key, life);
-            else
-            {
-                yield return new LifeChange(trial, LifeOutcome.Violations, violation, IsAdded: true)
-                {
-                    Returns = closed?.Id,
-                    CountsOnce = known is null && violation != LifeViolations.NotServing && !_unlisted.ContainsKey(key),
-                };
+                Bugs = Bugs with { Gone = Bugs.Gone.Add(issue) };
+                _fixes[issue.Id] =
+                    new(trial, LifeOutcome.Violations, FindEffect(issue, life, trial.Base) ?? "", IsAdded: false);
             }
         }
     }
 
-    /// <summary>Shrinks a test by removing each step that is not needed to reproduce the difference.</summary>
-    private async Task<LifeChange> ShrinkAsync(LifeChange change, LifeLane lane, CancellationToken stop)
+    /// <summary>
+    /// Tests a fix as the reverse of a new bug: only the base must show it in its shortest life, again and again.
+    /// <see cref="Ruling.Fails"/> means that the candidate has fixed it.
+    /// </summary>
+    public Ruling DecideFix(KnownIssue issue, Life life)
     {
-        for (var depth = change.Trial.Life.Depth - 1; depth > 0; depth--)
+        lock (_lock)
         {
-            // Without its bootstrap, a life's other key changes are invalid calls.
-            if (change.Trial.Life.Remove(depth) is not { } shorter
-                || (shorter.Stage is "" && shorter.ListPrefixes().Exists(life => life.Step.ChangesKeys)))
-                continue;
-            var trial = await lane.RunAsync(shorter, isReplay: false, stop);
-            change = ListViolations(trial).Concat(ListDifferences(trial)).FirstOrDefault(
-                one => one.Kind == change.Kind && one.Describe().Approval == change.Describe().Approval, change);
-        }
+            var trials = _trials.GetValueOrDefault($"{life}", []);
+            var tally = new Tally(trials.Count, Count(one => one.Base), Count(one => one.Candidate));
 
-        return change;
+            // A bug whose fix is being proved was shown by the proof's first step.
+            return tally is { Hits: > 0, BaseHits: 0 } && _proved.Contains(issue)
+                ? Ruling.Fails
+                : VerdictTable.Decide(Observation.RacyViolation, tally, Listing.None);
+
+            int Count(Func<LifeTrial, LifeOutcome?> side) =>
+                trials.Count(one => FindEffect(issue, life, side(one)) is not null);
+        }
     }
 
-    /// <summary>
-    /// Replays a test to confirm that two builds differ. Returns the latest results, or null if a difference fails the
-    /// comparison or enough failures were already found.
-    /// </summary>
-    private async Task<LifeTrial?> ConfirmAsync(List<LifeChange> changes, LifeLane lane, CancellationToken stop)
+    /// <summary>Rules on each violation and difference that a life has shown, the most harmful first.</summary>
+    public List<(LifeChange Change, Ruling Ruling)> Decide(Life life)
     {
-        using var turn = await _confirming.TakeAsync(stop);
-        var trial = changes[0].Trial;
-        if (changes.Exists(change => _found.ContainsKey(change.Kind)) || IsFull)
-            return null;
-        changes.RemoveAll(change => _found.ContainsKey(change.Describe().Approval ?? ""));
-        for (var count = 0; count < Replays && changes.Exists(NeedsReplay); count++)
+        lock (_lock)
         {
-            if (count == 1)
-                progress($"confirming a difference after {trial.Life}");
-            trial = await lane.RunAsync(trial.Life, isReplay: true, stop);
-            foreach (var change in changes.Where(change => !change.Survives(trial)))
-                KeepShortest(_varying, change.Field, trial.Life);
-            changes.RemoveAll(change => !change.Survives(trial));
+            var trials = _trials.GetValueOrDefault($"{life}", []);
+            var isOfFix = trials.Distinct().ToDictionary(trial => trial, IsOutcomeOfFix);
+            return
+            [
+                .. trials.SelectMany(ListChanges).DistinctBy(one => (one.Field, one.Fact, one.IsAdded))
+                    .OrderBy(one => one.IsViolation ? LifeViolations.Rank(one.Fact) : int.MaxValue)
+                    .Select(change => Decide(change, change.Count(trials), isOfFix[change.Trial])),
+            ];
+        }
+    }
+
+    /// <summary>Finds a finding again in a shorter or plainer life; null if that life does not show it.</summary>
+    public static LifeChange? FindAgain(LifeChange change, LifeTrial trial) => ListChanges(trial)
+        .Select(one => one with { Returns = change.Returns })
+        .FirstOrDefault(one => (one with { Returns = null }).Kind == (change with { Returns = null }).Kind
+            && (!one.IsViolation || change.Returns is not null || trial.Base?[one.Field].Contains(one.Fact) != true)
+            && one.Describe().Approval == change.Describe().Approval);
+
+    /// <summary>Describes a finding by the plainest life that has shown it, with its picture and its files.</summary>
+    public TwinDifference Illustrate(LifeChange change)
+    {
+        lock (_lock)
+        {
+            var shown = _examples.Select(trial => FindAgain(change, trial))
+                .LastOrDefault(one => one is not null && (change.Returns is null || IsReturn(one))) ?? change;
+            var steps = shown.Trial.Life.ListPrefixes().Select(life => life.Depth == shown.Trial.Life.Depth
+                ? shown.Trial
+                : _examples.FindLast(trial => $"{trial.Life}" == $"{life}")).ToList();
+            return shown.Describe() with
+            {
+                Frames = steps.Contains(null) ? [] : [.. steps.Select(trial => Draw(trial!))],
+                EvidenceFolder = KeepFiles(shown.Trial),
+            };
+
+            bool IsReturn(LifeChange one) => LifeBugs.Find(Bugs.Closed, one.Trial.Life, one.Fact)?.Id == change.Returns;
+        }
+    }
+
+    /// <summary>Adds one difference for each cause to a report, with what is left undecided or is tolerated.</summary>
+    public TwinReport AddTo(TwinReport report)
+    {
+        var all =
+            _trials.Values.SelectMany(trials => Decide(trials[0].Life)).ToLookup(one => one.Ruling, one => one.Change);
+        var failing = all[Ruling.Fails].DistinctBy(one => $"{one.Trial.Life}").ToList();
+        var ended = failing.Select(one => $"{one.Trial.Life}").ToHashSet(StringComparer.Ordinal);
+        var failed = failing.Where(
+            one => one.Trial.Life.Parent?.ListPrefixes().Exists(life => ended.Contains($"{life}")) != true)
+            .DistinctBy(one => one.Kind).Select(Illustrate).ToList();
+        var allowed = all[Ruling.Allowed].Select(one => one.Describe()).DistinctBy(one => one.Approval).ToList();
+        var fixes = _fixes.Where(one => !failed.Exists(back => back.Returns == one.Key))
+            .Select(one => one.Value.Describe() with { Fixes = one.Key, Wrong = null });
+        var open = all[Ruling.Unknown].Concat(all[Ruling.NeedsReplay]).Select(one => one.Describe())
+            .Where(one => failed is [] && fails(one)).DistinctBy(one => one.Cause).ToList();
+        var passed = all[Ruling.Passes].OrderBy(one => one.Trial.Life.Depth).ToList();
+        return report with
+        {
+            Differences =
+            [
+                .. failed.Concat(allowed).Concat(fixes)
+                    .OrderBy(one => one.Requests.Length).ThenBy(one => one.Cause, StringComparer.Ordinal),
+            ],
+            Doubts = report.Doubts.AddRange(open.Select(one =>
+                $"{one.Cause}, in too few replays to be sure, after: {string.Join("; ", one.Requests)}")),
+            HasUnconfirmed = open.Count > 0,
+            NotCompared = report.NotCompared.AddRange(ListVarying(passed).Select(Label)),
+            Notes = report.Notes.AddRange(ListNotes(passed).Select(Label)),
+        };
+    }
+
+    public static string Label(string line) => $"{LifeChange.Protocol}: {line}";
+
+    private static string? FindEffect(KnownIssue issue, Life life, LifeOutcome? side) =>
+        side?[LifeOutcome.Violations].FirstOrDefault(violation => LifeBugs.Find([issue], life, violation) is not null);
+
+    private static IEnumerable<LifeChange> ListChanges(LifeTrial trial) => trial.Candidate[LifeOutcome.Violations]
+        .Select(violation => new LifeChange(trial, LifeOutcome.Violations, violation, IsAdded: true))
+        .Concat(trial.Kind == TrialKind.Rested ? [] : LifeChange.ListDifferences(trial));
+
+    private static LifeFrame Draw(LifeTrial trial) =>
+        new(trial.Life.Describe().Last().Split(". ", 2)[1], trial.Base?.ToSide(), trial.Candidate.ToSide());
+
+    private (LifeChange, Ruling) Decide(LifeChange change, Tally tally, bool isOfFix)
+    {
+        var (life, listed) = (change.Trial.Life, FindOpen(change));
+        if (!change.IsViolation)
+        {
+            var excuse = isOfFix || Bugs.IsCorrected(change) ? Listing.OfFix
+                : tally.BaseHits > 0 || fails(change.Describe()) ? Listing.None
+                : Listing.Approved;
+            return (change, VerdictTable.Decide(Observation.StepChange, tally, excuse));
         }
 
-        if (changes.Find(change => fails(change.Describe())) is { } failed)
-        {
-            _found[failed.Kind] = failed.Describe();
-            progress($"FAILED after {trial.Life}: {failed.Describe().Cause[(LifeChange.Protocol.Length + 2)..]}");
-            _found[failed.Kind] = (await ShrinkAsync(failed, lane, stop)).Describe();
-            Proven?.Invoke(_found[failed.Kind]);
-            return null;
-        }
+        // A fix lets a life go further than the base's, where it may meet another open bug.
+        var closed = listed.Listing == Listing.Open ? null : LifeBugs.Find(Bugs.Closed, life, change.Fact);
+        var listing = closed is not null ? Listing.Fixed
+            : listed.Listing == Listing.Open && isOfFix ? Listing.OfFix
+            : listed.Listing;
+        var isRacy =
+            change.Fact == LifeViolations.NotServing || (closed is null && (listed.Id is not null || IsInBase()));
+        var observation = isRacy ? Observation.RacyViolation : Observation.Violation;
+        return (change with { Returns = closed?.Id }, VerdictTable.Decide(observation, tally, listing));
 
-        foreach (var passed in changes.Select(change => change.Describe()))
-            _found[passed.Approval!] = passed;
-        return trial;
+        // The base has shown it after the same fault in another life, so an unlisted race may cause it.
+        bool IsInBase() => tally.BaseHits == 0 && _trials.Values.SelectMany(trials => trials).Any(trial =>
+            trial.Life.Fault?.Step.Name == life.Fault?.Step.Name
+            && trial.Base?[change.Field].Contains(change.Fact) == true
+            && trial.Candidate[change.Field].Contains(change.Fact)
+            && LifeBugs.Find(Bugs.Open, trial.Life, change.Fact) is null);
+    }
 
-        static bool NeedsReplay(LifeChange change) =>
-            !change.CountsOnce || change is { Trial.Base: not null, Returns: null };
+    private (string? Id, Listing Listing) FindOpen(LifeChange change)
+    {
+        if (change.IsViolation && LifeBugs.Find(Bugs.Open, change.Trial.Life, change.Fact) is { } issue)
+            return (issue.Id, Listing.Open);
+        var id = change.Trial.Candidate.Errors
+            .Where(error => change.IsExit && change.Fact.EndsWith(error.Signature, StringComparison.Ordinal))
+            .Select(error => KnownExits.FindSimilar(error, Bugs.Open)).FirstOrDefault(found => found is not null);
+        return (id, id is null ? Listing.None : Listing.OpenElsewhere);
+    }
+
+    private bool IsOutcomeOfFix(LifeTrial trial) =>
+        Bugs.IsOutcomeOfFix(trial, issue => trial.Life.ListPrefixes().SkipLast(1).Any(life =>
+            _trials.GetValueOrDefault($"{life}", []).Exists(earlier => LifeBugs.Shows(issue, life, earlier.Base))));
+
+    private IEnumerable<string> ListVarying(List<LifeChange> passed) => passed
+        .Where(one => _trials[$"{one.Trial.Life}"].Exists(trial => trial.Kind != TrialKind.First)
+            && one.Count(_trials[$"{one.Trial.Life}"]) is var tally
+            && (tally.Hits < tally.Trials || tally.BaseHits % tally.Trials > 0))
+        .DistinctBy(one => one.Field)
+        .Select(one => $"{one.Field} after {one.Trial.Life}: it did not repeat, or the base varies too");
+
+    private IEnumerable<string> ListNotes(List<LifeChange> passed)
+    {
+        var violations =
+            passed.Where(one => one.IsViolation).Select(one => (Change: one, Open: FindOpen(one))).ToList();
+        var unlisted = violations.Where(one => one.Open.Listing != Listing.Open
+            && one.Change.Count(_trials[$"{one.Change.Trial.Life}"]).BaseHits > 0).Select(one => one.Change).ToList();
+        foreach (var one in unlisted.DistinctBy(one => one.Fact))
+            yield return $"not listed, but also in the base: {LifeViolations.Describe(one.Fact)} ({one.Trial.Life})";
+        var known = violations.ExceptBy(unlisted, one => one.Change).Select(one => one.Open.Id).OfType<string>();
+        if (known.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList() is [_, ..] ids)
+            yield return $"known bugs seen: {string.Join(", ", ids)}";
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
@@ -8,20 +9,26 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, IStoredOutcomes? stored = null)
     : IAsyncDisposable
 {
-    public async Task<LifeTrial> RunAsync(Life life, bool isReplay, CancellationToken stop)
+    /// <summary>The names of the steps that the base lacks. The lanes of a comparison share them.</summary>
+    public ConcurrentDictionary<string, bool> BaseLacks { get; set; } = new(StringComparer.Ordinal);
+
+    public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, CancellationToken stop)
     {
-        var running = candidate.RunAsync(life, isReplay, stop);
-        if (baseline is null)
-            return new(life, null, await running);
-        if (!isReplay
+        // After a step that the base lacks, only the invariants can be checked.
+        var running = candidate.RunAsync(life, kind, stop);
+        if (baseline is null || life.Parent?.ListPrefixes().Exists(one => BaseLacks.ContainsKey(one.Step.Name)) == true)
+            return new(life, null, await running, kind);
+        if (kind == TrialKind.First
             && stored?.Has($"{life}") == true && await running is var same && stored.Matches($"{life}", $"{same}"))
             return new(life, same, same);
-        var both = await Task.WhenAll(baseline.RunAsync(life, isReplay, stop), running);
+        var both = await Task.WhenAll(baseline.RunAsync(life, kind, stop), running);
+        if (both[0].IsUnsupported && !both[1].IsUnsupported && life.Parent is not { IsStopped: true, IsDamaged: true })
+            BaseLacks[life.Step.Name] = true;
 
         // A time-out on a busy machine must not excuse a later candidate that always hangs.
-        if (!both[0][LifeOutcome.Violations].Contains(LifeViolations.NotServing))
+        if (kind != TrialKind.Rested && !both[0][LifeOutcome.Violations].Contains(LifeViolations.NotServing))
             stored?.Add($"{life}", $"{both[0]}");
-        return new(life, both[0], both[1]);
+        return new(life, both[0], both[1], kind);
     }
 
     public Task StopAsync(CancellationToken stop) =>

@@ -27,8 +27,8 @@ internal static class LifeOffers
     {
         { Depth: >= MaxDepth } or { Step.Verb: "lead" or "stall" or "undo" } => [],
         _ when life.Depth - life.Fault?.Depth > MaxAfterFault => [],
-        _ when exit is not null =>
-            ListRecoveries(life).Select(step => (life.Then(step), 2, $"{exit} {life.Step.Verb}")),
+        _ when exit is not null => ListRecoveries(life).Select(
+            step => (life.Then(step), step == "retry" ? 2 : 0, $"{exit} {life.Step.Verb}")),
         { Fault: { } fault } => ListAfterFault(life, fault),
         _ => ListUsual(life).Select(one => one with { Tier = one.Tier == 0 && IsCore(one.Next) ? 0 : one.Tier + 1 }),
     };

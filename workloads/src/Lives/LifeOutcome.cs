@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -10,6 +13,7 @@ internal sealed class LifeOutcome
     public const string Status = "status", Peer = "peer", Stuck = "stuck", Violations = "violations";
     public const string Answer = "reply", Writes = "writes", Reads = "reads", Queries = "queries", Report = "report";
     public const string Keys = "sidecar", Registry = "registry", Rows = "rows", Entries = "log", Header = "snapshot";
+    public const string Leftovers = "leftovers";
     public const string Runs = "runs", Exits = "exits: ", Accepted = "accepted", Unimplemented = "Unimplemented";
 
     private readonly Dictionary<string, SortedSet<string>> _facts = new(StringComparer.Ordinal);
@@ -18,6 +22,7 @@ internal sealed class LifeOutcome
     public static ImmutableArray<string> Fields { get; } =
     [
         Violations, Status, Peer, Stuck, Answer, Keys, Registry, Rows, Entries, Header, Report, Writes, Reads, Queries,
+        Leftovers,
     ];
 
     /// <summary>The signature of the node's exit or refusal; null if it has not exited.</summary>
@@ -25,7 +30,7 @@ internal sealed class LifeOutcome
 
     public bool HasExit => this[Status].Concat(this[Peer]).Any(IsExit);
 
-    /// <summary>Whether the runtime ended the node, as for a panic.</summary>
+    /// <summary>Whether the runtime ended the node, as for a panic, or a signal did.</summary>
     public bool HasCrashed { get; set; }
 
     public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
@@ -34,6 +39,18 @@ internal sealed class LifeOutcome
 
     /// <summary>Whether a written value was decrypted from the disk, which proves that the disk check works.</summary>
     public bool HasDecryptedValue { get; set; }
+
+    /// <summary>What the build or the driver lacks for this step, if that is more than the step's call.</summary>
+    public string? Lacks { get; set; }
+
+    /// <summary>The errors of the nodes that have exited.</summary>
+    public ImmutableArray<NodeError> Errors { get; set; } = [];
+
+    /// <summary>The keys of each node, for the picture of a life. They are not compared.</summary>
+    public ImmutableArray<NodeKeys> Nodes { get; set; } = [];
+
+    /// <summary>The nodes' disks, their logs and the KEK, for the folder of a finding.</summary>
+    public ImmutableArray<DiskFile> Files { get; set; } = [];
 
     public LifeEvidence Evidence { get; } = new();
 
@@ -51,10 +68,11 @@ internal sealed class LifeOutcome
     public LifeOutcome Complete(Life life)
     {
         Add(Violations, this[Peer].Where(IsExit).Select(text => $"{LifeViolations.PeerStops}: {text[Exits.Length..]}"));
-        if (life.Fault is null && Exit is not null)
+        if (!life.IsDamaged && Exit is not null)
             Add(Violations, $"{LifeViolations.Stops}: {Exit}");
-        else if (life.Fault is null && !HasExit && this[Stuck].Count + this[Writes].Count > 0)
+        else if (!life.IsDamaged && !HasExit && this[Stuck].Count + this[Writes].Count > 0)
             Add(Violations, LifeViolations.NotServing);
+        _facts[Violations].ExceptWith(life.ListFaults().Select(fault => fault.Step.Edit?.Causes).OfType<string>());
         foreach (var answer in IsRefused ? this[Answer] : ImmutableHashSet<string>.Empty)
             Evidence.AddFailure(life.Step.Name, answer);
         foreach (var pending in this[Stuck])
@@ -63,7 +81,7 @@ internal sealed class LifeOutcome
         // How far a node got before an exit or a time-out is a race, and so is the request that noticed it.
         string[] kept = (HasExit, this[Stuck].Count > 0) switch
         {
-            (true, _) => [Violations, Exit is null ? Peer : Status],
+            (true, _) => [Violations, Exit is null ? Peer : Status, Leftovers],
             (_, true) => [Violations, Status, Stuck],
             _ => [.. Fields],
         };
@@ -89,7 +107,10 @@ internal sealed class LifeOutcome
         return json;
     }
 
+    public LifeSide ToSide() => new(Nodes, _facts.Where(one => one.Value.Count > 0)
+        .ToImmutableSortedDictionary(one => one.Key, one => one.Value.ToImmutableArray(), StringComparer.Ordinal));
+
     public override string ToString() => ToJson().ToJsonString();
 
-    private static bool IsExit(string status) => status.StartsWith(Exits, StringComparison.Ordinal);
+    public static bool IsExit(string status) => status.StartsWith(Exits, StringComparison.Ordinal);
 }

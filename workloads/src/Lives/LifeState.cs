@@ -1,58 +1,98 @@
 using System.Collections.Immutable;
+using System.IO.Hashing;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>The node files and disk-check state after a lifecycle test, from which longer tests can resume.</summary>
+/// <summary>The nodes' files and the state of the audit after a life, from which longer lives can resume.</summary>
 /// <param name="Images">The files of each node. The last node is the subject, which the faults strike.</param>
-internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Audit)
+internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Audit, LifeKeys Keys)
 {
     /// <summary>The state before the last step; null before the first start.</summary>
     public LifeState? Parent { get; init; }
 
     public Life? Life { get; init; }
 
-    /// <summary>The flag changes with which the node under test was last started.</summary>
+    /// <summary>The flag changes with which the subject was last started.</summary>
     public StartChange Flags { get; init; } = new();
 
+    /// <summary>The assignment of a flag that damage adds to every start until its repair.</summary>
+    public string? Assignment { get; init; }
+
+    /// <summary>What lies at the path of a substitute KEK. It is no part of the audited disk.</summary>
+    public ImmutableArray<DiskFile> KekFiles { get; init; } = [];
+
+    /// <summary>The sidecar that a running node had before it was damaged.</summary>
+    public Sidecar? LastSidecar { get; init; }
+
+    public bool HasEditedRows { get; init; }
+
+    /// <summary>What an edit needed and the build or the driver lacks; null if every edit could be made.</summary>
+    public string? Lacks { get; init; }
+
     /// <summary>The last accepted bootstrap or rotation, which the step <c>repeat</c> sends again.</summary>
-    public Func<EncryptionAdmin, Task<string>>? LastCall { get; init; }
+    public KeyChangeCall? LastCall { get; init; }
 
     public DiskImage Subject => Images[^1];
+
+    /// <summary>
+    /// Raises the sidecar's applied index to the newest snapshot's, since elastickv cannot start once its log is
+    /// compacted past that index (U-04).
+    /// </summary>
+    public static DiskImage RaiseIndex(DiskImage image) =>
+        DecodedDisk.FindSnapshot(image) is { } snapshot && SnapshotFile.IndexOf(snapshot) is { } index
+            && index > DecodedDisk.ReadSidecar(image)?.RaftAppliedIndex
+            ? FileEdits.RewriteSidecar(image, bytes => SidecarRebuild.WithIndex(bytes, index))
+            : image;
 
     public LifeState At(int depth) => Life?.Depth > depth ? Parent!.At(depth) : this;
 
     public LifeState WithSubject(DiskImage image) => this with { Images = Images.SetItem(Images.Length - 1, image) };
 
-    /// <summary>
-    /// Applies a restart step's file changes to a copy of this state, and adjusts which writes must survive.
-    /// </summary>
-    public LifeState Prepare(Life next)
+    /// <summary>Returns the key that some sidecar has listed under this number as its id, or else a new one.</summary>
+    public ReadOnlyMemory<byte> FindKey(uint number) => Audit.FindWrapped(number) ?? Keys.Wrap(number);
+
+    /// <summary>Applies the changes that a start makes to the copies before any node runs.</summary>
+    public LifeState Prepare(ClusterStep.Restart start, Life next)
     {
-        var (step, image) = (next.Step, Subject);
         var keys = Images.Select(one => DecodedDisk.ReadSidecar(one) is { } sidecar ? KeyState.Of(sidecar) : null);
 
         // Only the index stops a node that has missed a key change, so that node's index is not raised.
-        if (step.Name is not ("restart" or "retry") && Life?.Fault is null && keys.Distinct().Count() == 1)
-            image = LifeFiles.RaiseIndex(image);
-        if (step.Verb == "undo")
+        var raises = start.RaisesIndex && Life?.Fault is null && keys.Distinct().Count() == 1;
+        var state = (raises ? WithSubject(RaiseIndex(Subject)) : this) with { LastSidecar = null };
+        return start.Repairs
+            ? next.Parent!.ListFaults().Aggregate(state with { Assignment = null, KekFiles = [] }, Repair)
+            : start.Edit?.Apply(state, next) ?? state;
+    }
+
+    private static LifeState Repair(LifeState state, Life fault)
+    {
+        var before = state.At(fault.Depth - 1);
+        if (fault.Step.Edit is not { } edit)
+            return state;
+        if (!edit.Parts.IsEmpty)
         {
-            var before = At(next.Fault!.Depth - 1);
-            image = LifeFiles.Replace(image, next.Fault.Step, LifeFiles.RaiseIndex(before.Subject));
-            return WithSubject(image) with { Audit = Audit with { Written = before.Audit.Written } };
+            return state.WithSubject(edit.PutBack(state.Subject, RaiseIndex(before.Subject))) with
+            {
+                Audit = state.Audit with { Written = before.Audit.Written },
+            };
         }
 
-        if (step.Verb is not ("old" or "delete"))
-            return WithSubject(step.Verb == "edit" ? LifeFiles.Edit(image, step) : image);
-        var then = At(next.From ?? -1);
-        var damaged = WithSubject(LifeFiles.Replace(image, step, next.From is null ? null : then.Subject));
+        // An operator leaves alone a file that the node has since written anew.
+        return Describe(edit.Apply(before, fault).Subject)
+            .SequenceEqual(Describe(state.Subject), StringComparer.Ordinal)
+            ? state.WithSubject(edit.PutBack(state.Subject, before.Subject))
+            : state;
 
-        // A lone node has no other copy of the later writes. Without its sidecar too, it has no trace of them.
-        return next.IsPair || !step.Has("store") || !step.Has("log") ? damaged
-            : damaged with { Audit = step.Has("sidecar") ? then.Audit : Audit with { Written = then.Audit.Written } };
+        IEnumerable<string> Describe(DiskImage image) => image.Files
+            .Where(file => edit.Touches(file) && file.LinkTarget is null)
+            .Select(file => $"{file.Path} {XxHash3.HashToUInt64(file.ReadContent().Span)}")
+            .Order(StringComparer.Ordinal);
     }
 }

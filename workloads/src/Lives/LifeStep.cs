@@ -1,35 +1,49 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>One kind of lifecycle test step, as listed in <see cref="LifeSteps"/>.</summary>
-/// <param name="Name">The step as request files write it. Its first word selects the action.</param>
+/// <summary>
+/// A step of a life: one of <see cref="LifeSteps"/>, or one that <see cref="GuardSteps"/> has parsed.
+/// </summary>
+/// <param name="Name">The step as request files and triggers write it.</param>
 /// <param name="Meaning">The step in plain words.</param>
 /// <param name="Rank">Returns how early it follows an undamaged, serving life, from 0; null for never.</param>
-internal sealed record LifeStep(string Name, string Meaning, Func<Life, int?> Rank)
+internal sealed record LifeStep(string Name, string Meaning, ClusterStep Action, Func<Life, int?> Rank)
 {
     public ImmutableArray<string> Words { get; } = [.. Name.Split(' ', '+')];
 
+    /// <summary>The plainer steps that do the same, which triggers see in place of its name; empty for none.</summary>
+    public string TriggerName { get; init; } = Name;
+
     public string Verb => Words[0];
 
-    /// <summary>Whether the step starts node processes. Tests can resume from saved files only at such steps.</summary>
-    public bool IsStart { get; init; }
+    /// <summary>The start that this step makes from copies of the nodes' files; null if it makes none.</summary>
+    public ClusterStep.Restart? Start => ((Action as ClusterStep.TrapRead)?.Inner ?? Action) as ClusterStep.Restart;
+
+    public bool IsStart => Start is not null || Action is ClusterStep.Found;
 
     /// <summary>
-    /// Whether the step simulates damage or an operator's mistake, after which the node may refuse to run.
+    /// Whether the step begins by killing every node. A life can resume from copies only at such steps.
     /// </summary>
+    public bool Kills => IsStart || Action is ClusterStep.Stop;
+
+    public DiskEdit? Edit => Start?.Edit ?? (Action as ClusterStep.Damage)?.Edit;
+
+    /// <summary>Whether the step is damage or an operator's mistake, after which the node may refuse to run.</summary>
     public bool IsFault { get; init; }
+
+    /// <summary>Whether the fault is only what a crash leaves behind, so that the node must run.</summary>
+    public bool IsHarmless { get; init; }
 
     public bool NeedsPair { get; init; }
 
     public bool ChangesKeys { get; init; }
 
-    /// <summary>The flags that the start leaves out.</summary>
-    public ImmutableArray<string> Without { get; init; } = [];
+    /// <summary>Whether a client's writes end the step.</summary>
+    public bool Writes { get; init; }
 
-    /// <summary>The change to the sidecar's JSON before the start.</summary>
-    public Action<JsonNode>? Edit { get; init; }
+    /// <summary>Whether the files that a lone node leaves behind at an exit are compared.</summary>
+    public bool ComparesLeftovers { get; init; }
 
     public bool Has(string word) => Words.Contains(word);
 }

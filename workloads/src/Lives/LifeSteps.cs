@@ -1,9 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using static Elastickv.Jepsen.Workloads.Lives.ClusterStep;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>The catalogue of all lifecycle test steps.</summary>
+/// <summary>The steps from which lives are generated.</summary>
 /// <remarks>
 /// Rank 0 takes each call and restart in each phase, and each fault after the whole rollout. Rank 1 takes each fault in
 /// the other phases. <see cref="LifeExplorer"/> repeats a step in later tiers, from ever more similar states.
@@ -17,55 +21,64 @@ internal static class LifeSteps
         ["sidecarPath"] = "encryptionSidecarPath",
     };
 
+    private static readonly Restart Usual = new(new StartChange());
+    private static readonly Restart Rotating = new(new StartChange { RotatesOnStartup = true });
+
     public static ImmutableArray<LifeStep> All { get; } =
         [.. ListKeyChanges(), .. ListCalls(), .. ListOverlaps(), .. ListStarts(), .. ListFaults(), .. ListEdits()];
 
     /// <exception cref="FormatException">There is no such step.</exception>
     public static LifeStep Find(string name) => All.FirstOrDefault(step => step.Name == name)
-        ?? throw new FormatException(LifeSyntax.DescribeUnknownStep(
-            name, [.. All.Select(step => step.Name).Except(Life.Worlds, StringComparer.Ordinal)]));
+        ?? GuardSteps.Parse(name) ?? throw new FormatException(LifeSyntax.DescribeUnknownStep(
+            name, [.. All.Select(step => step.Name).Except(Life.Worlds, StringComparer.Ordinal), .. GuardTable.Steps]));
 
-    private static IEnumerable<LifeStep> ListKeyChanges() => new LifeStep[]
+    private static IEnumerable<LifeStep> ListKeyChanges() => new[]
     {
-        new("bootstrap", "bootstrap the keys", life => If(life.Stage is "", life.World == Life.Groups ? 1 : 0)),
-        new("enable-storage", "make the storage cutover", life => life.Stage is "B" or "BR" ? 0 : Alone(life, 1)),
-        new("enable-raft", "make the raft cutover", life => life.Stage is "B" or "BS" ? 0 : Alone(life, 1)),
-        new("rotate-storage", "rotate the storage key", life => If(life.Stage is not "", Early(life))),
-        new("rotate-raft", "rotate the raft key", life => If(life.Stage is not "", Early(life))),
+        Call(KeyVerb.Bootstrap, life => If(life.Stage is "", life.World == Life.Groups ? 1 : 0)),
+        Call(KeyVerb.EnableStorage, life => life.Stage is "B" or "BR" ? 0 : Alone(life, 1)),
+        Call(KeyVerb.EnableRaft, life => life.Stage is "B" or "BS" ? 0 : Alone(life, 1)),
+        Call(KeyVerb.RotateStorage, life => If(life.Stage is not "", Early(life))),
+        Call(KeyVerb.RotateRaft, life => If(life.Stage is not "", Early(life))),
     }.Select(step => step with { ChangesKeys = true });
 
     private static IEnumerable<LifeStep> ListCalls() =>
     [
-        new("write", "write two values", Never),
-        new("wait", "wait for the follower to register", Never),
-        new("lead", "make the follower the leader", Never) { NeedsPair = true },
-        new("bootstrap other-ids", "bootstrap with key ids 65537 and 300", life =>
-            If(life.Stage is "", life.World == Life.Groups ? 0 : 1))
-        {
-            ChangesKeys = true,
-        },
-        new("snapshot", "take a snapshot, which compacts the log", life => If(!life.Has("snapshot"), Early(life))),
-        new("stop-follower", "kill the follower", life => life.Stage is "B" or "BSR" ? 0 : 1) { NeedsPair = true },
-        new("join", "replace the follower by a new member, n3", Joining) { NeedsPair = true },
-        new("join colliding", "replace the follower by a member whose nonces would equal the leader's", life =>
-            If(life.Stage is "BSR", Joining(life)))
+        new("write", "write two values", new Idle(), Never) { Writes = true },
+        new("wait", "wait for the follower to register", new Idle(), Never),
+        new("lead", "make the follower the leader", new Lead([]), Never) { NeedsPair = true },
+        new(
+            "bootstrap other-ids",
+            "bootstrap with key ids 65537 and 300",
+            new KeyCall(KeyVerb.Bootstrap) { Key = 65537, RaftKey = 300 },
+            life => If(life.Stage is "", life.World == Life.Groups ? 0 : 1)) { ChangesKeys = true },
+        new("snapshot", "take a snapshot, which compacts the log", new Snapshot(), life =>
+            If(!life.Has("snapshot"), Early(life))),
+        new("stop-follower", "kill the follower", new KillFollower(), life => life.Stage is "B" or "BSR" ? 0 : 1)
         {
             NeedsPair = true,
-            IsFault = true,
         },
-        new("replace", "remove the follower, wipe it and add it again", Joining) { NeedsPair = true },
-        new("register", "register another writer", life => If(life.Stage is not "", Alone(life, 1))),
-        new("rewrite", "rewrite the old values", life => If(life.Has("rotate-storage") && life.IsWritten, Late(life))),
-        new("retire-storage", "retire the old storage key", life => If(life.Has("rotate-storage"), Late(life))),
-        new("retire-raft", "retire the old raft key", life => If(life.Has("rotate-raft"), Late(life))),
-        new("rewrap", "rewrap the keys under the next KEK", life => If(life.Has("restart both-keks"), Late(life))),
-        new("repeat", "send the last bootstrap or rotation again", life => If(life.Stage is not "", Strike(life)))
+        new("join", "replace the follower by a new member, n3", new Join("n3"), Joining) { NeedsPair = true },
+        new(
+            "join colliding",
+            "replace the follower by a member whose nonces would equal the leader's",
+            new Join("twin"),
+            life => If(life.Stage is "BSR", Joining(life))) { NeedsPair = true, IsFault = true },
+        new("replace", "remove the follower, wipe it and add it again", new Join(null), Joining) { NeedsPair = true },
+        Call(KeyVerb.Register, life => If(life.Stage is not "", Alone(life, 1))) with
         {
-            IsFault = true,
+            Action = new KeyCall(KeyVerb.Register) { Who = "n5", Epoch = 1 },
         },
+        new("rewrite", "rewrite the old values", new Rewrite(), life =>
+            If(life.Has("rotate-storage") && life.IsWritten, Late(life))),
+        Call(KeyVerb.RetireStorage, life => If(life.Has("rotate-storage"), Late(life))),
+        Call(KeyVerb.RetireRaft, life => If(life.Has("rotate-raft"), Late(life))),
+        Call(KeyVerb.Rewrap, life => If(life.Has("restart both-keks"), Late(life))),
+        new("repeat", "send the last bootstrap or rotation again", new ClusterStep.Repeat(), life =>
+            If(life.Stage is not "", Strike(life))) { IsFault = true },
         .. ListKeyChanges().Skip(1).Select(step => new LifeStep(
             $"{step.Name} epoch-0",
             $"{step.Meaning} with the stale epoch 0",
+            (KeyCall)step.Action with { Epoch = 0 },
             life => If(life.LastStart.Stage is not "" && step.Rank(life) == 0, Strike(life))) { IsFault = true }),
     ];
 
@@ -79,46 +92,52 @@ internal static class LifeSteps
             $"stall {first.Name} {(cancels ? "cancel" : "send")} {second.Name}",
             $"pause the follower; {first.Meaning}; meanwhile, {second.Meaning}"
                 + $"{(cancels ? " and cancel that call" : "")}; resume the follower",
+            new Overlap((KeyCall)first.Action, (KeyCall)second.Action, cancels),
             life => If(first.Rank(life) is not null, life.Stage is "" or "B" ? (isCore ? 0 : 1) : 2))
         { NeedsPair = true };
 
-    private static IEnumerable<LifeStep> ListStarts() => new LifeStep[]
-    {
-        new(Life.Lone, "start one node", Never),
-        new(Life.Groups, "start one node with two Raft groups", Never),
-        new(Life.Pair, "start a leader, n1, and a follower, n2; each step ends with two writes", Never),
-        new("restart", "kill and restart", _ => 0),
-        new("restart raised", "restart with the sidecar's index raised to the snapshot's", AfterSnapshot),
-        new("restart rotating", "restart with --encryption-rotate-on-startup", life => Early(life)),
-        new("restart alone", "restart the follower without its leader", life => life.Stage is "BSR" ? 0 : 1)
-        {
-            NeedsPair = true,
-        },
-        new("restart both-keks", "restart with the next KEK as well", life => If(life.IsWritten, Late(life))),
-        new("restart next-kek", "restart with only the next KEK", life => If(life.Has("rewrap"), Late(life))),
-        new("retry", "try the same start again", Never),
-        new("undo", "restart with the undamaged files", Never),
-    }.Select(step => step with { IsStart = true });
+    private static IEnumerable<LifeStep> ListStarts() =>
+    [
+        new(Life.Lone, "start one node", Usual, Never),
+        new(Life.Groups, "start one node with two Raft groups", Usual, Never),
+        new(Life.Pair, "start a leader, n1, and a follower, n2; each step ends with two writes", Usual, Never),
+        new("restart", "kill and restart", Usual with { RaisesIndex = false }, _ => 0),
+        new("restart raised", "restart with the sidecar's index raised to the snapshot's", Usual, AfterSnapshot),
+        new("restart rotating", "restart with --encryption-rotate-on-startup", Rotating, life => Early(life)),
+        new("restart alone", "restart the follower without its leader", Usual with { IsAlone = true }, life =>
+            life.Stage is "BSR" ? 0 : 1) { NeedsPair = true },
+        new("restart both-keks",
+            "restart with the next KEK as well", new Restart(new() { Keks = KekFiles.Both }), life =>
+            If(life.IsWritten, Late(life))),
+        new("restart next-kek", "restart with only the next KEK", new Restart(new() { Keks = KekFiles.Next }), life =>
+            If(life.Has("rewrap"), Late(life))),
+        new("retry", "try the same start again", Usual with { RaisesIndex = false, Retries = true }, Never),
+        new("undo", "restart with the undamaged files", Usual with { Repairs = true }, Never),
+    ];
 
     private static IEnumerable<LifeStep> ListFaults()
     {
-        yield return Damage("restart wrong-kek", "restart with another KEK", Strike);
-        yield return Damage("restart wrong-groups", "restart with a second Raft group", Strike);
-        yield return Drop("delete sidecar", "delete the sidecar, and restart", ["enabled"], life => Strike(life) + 1);
+        var (wrongKek, noSidecar) = (new Restart(new() { Assignment = "kekFile=*-next" }), Lose(["sidecar"]));
+        yield return Damage("restart wrong-kek", "restart with another KEK", wrongKek, Strike);
+        yield return Damage(
+            "restart wrong-groups", "restart with a second Raft group", Usual with { AddsGroup = true }, Strike);
+        yield return Drop(
+            "delete sidecar", "delete the sidecar, and restart", noSidecar, ["enabled"], life => Strike(life) + 1);
         foreach (var flags in ListSubsets([.. Flags.Keys]))
         {
-            yield return Drop("restart", "restart", flags, life => life is { IsPair: true, Stage: "" }
+            yield return Drop("restart", "restart", Usual, flags, life => life is { IsPair: true, Stage: "" }
                 ? (flags is ["enabled"] or [_, _, _] ? 0 : 1)
                 : StrikeAnywhere(life));
             yield return Drop(
-                "restart rotating", "restart with --encryption-rotate-on-startup and", flags, life => Strike(life) + 2);
+                "restart rotating", "restart with --encryption-rotate-on-startup and", Rotating, flags, life =>
+                    Strike(life) + 2);
         }
 
         foreach (var parts in ListSubsets(["sidecar", "store", "log"]))
         {
             var (name, words) = (string.Join('+', parts), string.Join(" and ", parts));
-            yield return Damage($"delete {name}", $"delete the {words}, and restart", Rank);
-            yield return Damage($"old {name}", $"restart with the {words} of step", life => name switch
+            yield return Damage($"delete {name}", $"delete the {words}, and restart", Lose(parts), Rank);
+            yield return Damage($"old {name}", $"restart with the {words} of step", Lose(parts), life => name switch
             {
                 "sidecar" when life.World == Life.Lone => If(Rank(life) is not null, 0),
                 "sidecar" or "store" or "sidecar+store" or "sidecar+store+log" => Rank(life),
@@ -135,19 +154,24 @@ internal static class LifeSteps
     /// <summary>Lists one sidecar edit for each startup check that restoring an older sidecar cannot trigger.</summary>
     private static IEnumerable<LifeStep> ListEdits() =>
     [
-        Edit("torn", "that is cut off", null),
-        Edit("torn-tmp", "beside which lies a cut-off temporary copy", null),
+        Edit("torn", "that is cut off", FileEdits.Rewrite(SidecarEdits.Halve)),
+        Edit("torn-tmp",
+            "beside which lies a cut-off temporary copy", FileEdits.Rewrite(SidecarEdits.Halve, isCopy: true))
+            with { IsHarmless = true },
         Edit("version-1", "of version 1", file => (file["version"], file["storage_envelope_cutover_index"]) = (1, 0)),
-        Edit("version-3", "of version 3", file => file["version"] = 3),
+        Edit("version-3", "of version 3", SidecarEdits.RaiseVersion),
         Edit("raft-cutover-moved", "with a later raft cutover", file => file["raft_envelope_cutover_index"] = 1000),
-        Edit("storage-epoch-65534", "at storage epoch 65534", file => Active(file, "storage")?["local_epoch"] = 65534),
-        Edit("raft-epoch-65534", "at raft epoch 65534", file => Active(file, "raft")?["local_epoch"] = 65534),
-        Edit("active-key-dropped", "without its active storage key", file => Remove(Active(file, "storage"))),
-        Edit("raft-key-unset", "that names no active raft key", file => file["active"]?["raft"] = 0),
-        Edit("keys-swapped", "with the two active keys exchanged", Swap),
-        Edit("retired-epoch-65535", "with an old key at epoch 65535", file => Old(file)?["local_epoch"] = 65535),
-        Edit("retired-key-damaged", "with a damaged old key", file => Old(file)?["wrapped"] = new string('A', 80)),
-        Edit("retired-key-dropped", "without an old key", file => Remove(Old(file))),
+        Edit("storage-epoch-65534", "at storage epoch 65534", SidecarEdits.SetEpoch(SidecarEdits.Storage, 65534)),
+        Edit("raft-epoch-65534", "at raft epoch 65534", SidecarEdits.SetEpoch(SidecarEdits.Raft, 65534)),
+        Edit("active-key-dropped", "without its active storage key", SidecarEdits.DropStorageKey),
+        Edit("raft-key-unset", "that names no active raft key", SidecarEdits.UnsetRaftKey),
+        Edit("keys-swapped", "with the two active keys exchanged", SidecarEdits.SwapActiveKeys),
+        Edit("retired-epoch-65535", "with an old key at epoch 65535", file =>
+            SidecarEdits.FindOld(file)?["local_epoch"] = 65535),
+        Edit("retired-key-damaged", "with a damaged old key", file =>
+            SidecarEdits.FindOld(file)?["wrapped"] = new string('A', 80)),
+        Edit("retired-key-dropped", "without an old key", file => SidecarEdits.Remove(SidecarEdits.FindOld(file)),
+            LifeViolations.Unreadable),
 
         // Only the life of U-127 takes this step.
         Edit("storage-key-unset", "that names no active storage key", file => file["active"]?["storage"] = 0) with
@@ -156,36 +180,34 @@ internal static class LifeSteps
         },
     ];
 
-    private static LifeStep Damage(string name, string meaning, Func<Life, int?> rank) =>
-        new(name, meaning, rank) { IsStart = true, IsFault = true };
+    private static LifeStep Call(KeyVerb verb, Func<Life, int?> rank) =>
+        new(KeyCall.Spell(verb), GuardSteps.Describe(verb), new KeyCall(verb), rank);
 
-    private static LifeStep Drop(string name, string meaning, string[] flags, Func<Life, int?> rank)
+    private static Restart Lose(string[] parts) => Usual with { Edit = FileEdits.Replace([.. parts]) };
+
+    private static LifeStep Damage(string name, string meaning, Restart start, Func<Life, int?> rank) =>
+        new(name, meaning, start, rank) { IsFault = true };
+
+    private static LifeStep Drop(string name, string meaning, Restart start, string[] flags, Func<Life, int?> rank)
     {
         var names = flags.Select(flag => Flags[flag]).ToImmutableArray();
-        meaning = $"{meaning} without --{string.Join(", --", names)}";
-        return Damage($"{name} without {string.Join('+', flags)}", meaning, rank) with { Without = names };
+        return Damage(
+            $"{name} without {string.Join('+', flags)}",
+            $"{meaning} without --{string.Join(", --", names)}",
+            start with { Change = start.Change with { Without = names } },
+            rank);
     }
 
-    private static LifeStep Edit(string name, string meaning, Action<JsonNode>? edit)
+    private static LifeStep Edit(string name, string meaning, Action<JsonNode> edit, string? causes = null) =>
+        Edit(name, meaning, FileEdits.Rewrite(bytes => SidecarEdits.Apply(bytes, edit)) with { Causes = causes });
+
+    private static LifeStep Edit(string name, string meaning, DiskEdit edit)
     {
-        return Damage($"edit {name}", $"restart with a sidecar {meaning}", Rank) with { Edit = edit };
+        return Damage($"edit {name}", $"restart with a sidecar {meaning}", Usual with { Edit = edit }, Rank);
 
         int? Rank(Life life) => name.StartsWith("retired", StringComparison.Ordinal)
             ? If(life.Has("rotate-storage") || life.Has("rotate-raft"), Strike(life))
             : If(life.Stage is not "", Strike(life));
-    }
-
-    private static JsonNode? Active(JsonNode file, string purpose) => file["keys"]?[$"{file["active"]?[purpose]}"];
-
-    private static JsonNode? Old(JsonNode file) => (file["keys"] as JsonObject ?? []).Select(key => key.Value)
-        .FirstOrDefault(key => key != Active(file, "storage") && key != Active(file, "raft"));
-
-    private static void Remove(JsonNode? key) => key?.Parent!.AsObject().Remove(key.GetPropertyName());
-
-    private static void Swap(JsonNode file)
-    {
-        if (Active(file, "storage") is { } storage && Active(file, "raft") is { } raft)
-            (storage["wrapped"], raft["wrapped"]) = ($"{raft["wrapped"]}", $"{storage["wrapped"]}");
     }
 
     private static IEnumerable<string[]> ListSubsets(string[] items) => Enumerable.Range(1, (1 << items.Length) - 1)

@@ -113,7 +113,8 @@ internal sealed class RequestFile
             Rows.Insert(0, new(table, $"{AdminRow.Start} 1 1", [[new Request(AdminRow.Start, "1 1")]]));
         try
         {
-            _ = Rows.Select(row => row.Sides[0][0]).Aggregate(default(Life), AdminRow.Continue);
+            _ = Rows.Where(row => row.Protocol == RequestTable.Admin).Select(row => row.Sides[0][0])
+                .Aggregate(default(Life), AdminRow.Continue);
         }
         catch (FormatException error)
         {

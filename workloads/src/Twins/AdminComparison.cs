@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -12,10 +13,9 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimeProvider time)
 {
     /// <summary>
-    /// The number of replays that confirm a difference, and the maximum trials per admin sequence. After two trials, a
-    /// random two-valued reply is wrongly confirmed about once in 1,000 times.
+    /// The trials of a whole sequence. A difference is replayed on its own once two of them have shown it.
     /// </summary>
-    private const int Replays = 4, MaxTrials = 3;
+    private const int MaxTrials = 3;
 
     /// <summary>
     /// A sleep that lets background work finish, so that a replay does not depend on which build is faster.
@@ -28,6 +28,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private readonly TwinLedger _ledger = new([table]);
     private readonly List<(Suspect Suspect, TwinDifference Difference)> _found = [];
     private readonly Dictionary<string, TwinDifference> _corrected = new(StringComparer.Ordinal);
+    private readonly List<string> _unconfirmed = [];
     private readonly HashSet<string> _oddLines = new(StringComparer.Ordinal);
 
     /// <summary>The first rows of the clusters that neither build can set up.</summary>
@@ -69,14 +70,17 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             reached += lifecycle.IsOptional ? 0 : trial.Comparable;
         }
 
+        await Judge.ReplayExitsAsync(pair, stop);
         if (late > 0)
             _ledger.Omit($"admin: {late} of {lifecycles.Count} clusters, for lack of time");
         var planned = lifecycles.Where(one => !one.IsOptional).Sum(one => one.Sequence.Requests.Length);
+        string[] starved = 2 * reached < planned ? [$"only {reached} of {planned} admin calls were answered"] : [];
         report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
             Differences = [.. _found.Select(one => one.Difference), .. _corrected.Values],
-            Doubts = 2 * reached < planned ? [$"only {reached} of {planned} admin calls were answered"] : [],
+            Doubts = [.. _unconfirmed, .. starved],
+            HasUnconfirmed = _unconfirmed.Count > 0,
             NotCompared = [.. _ledger.Omissions],
             Notes = [.. ListOddLines(minClusters: 2)],
         };
@@ -101,6 +105,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private static bool Repeats(Suspect suspect, Trial trial, int at) => (trial.Differs(at) || trial.EndsBoth(at))
         && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom
         && SuspectList.CoverAllFields([new(trial, at)], suspect);
+
+    private static bool Varies(Suspect suspect, Trial trial, int at) =>
+        trial.Baseline.ElementAtOrDefault(at)?.Matches(suspect.Expected) != true;
 
     /// <summary>
     /// Checks whether a difference is a duplicate: reported differences of the same kind already cover its changed
@@ -140,17 +147,21 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
         var hasOddLines = !_oddLines.IsSupersetOf(ListOddLines(minClusters: 1));
         var isOpen = hasOddLines || ListSuspects(trial) is not [] || trial.Baseline[^1] is { IsLost: true, Exit: null };
-        for (var count = 1; isOpen && count < MaxTrials; count++)
+        for (List<Trial> earlier = []; isOpen && earlier.Count + 1 < MaxTrials;)
         {
-            var (earlier, first) = (trial, ListSuspects(trial).FirstOrDefault());
+            var (last, first) = (trial, ListSuspects(trial).FirstOrDefault());
             Progress($"admin: repeating {lifecycle.Name} on new clusters{(first is null ? "" : $": {first.Symptom}")}");
+            earlier.Add(last);
             trial = await pair.SendAsync(lifecycle.Sequence, stop);
-            var byRepeat = ListSuspects(trial).ToLookup(one => Repeats(one, earlier, one.At));
+            var byRepeat = ListSuspects(trial).ToLookup(one => earlier.Exists(old => Repeats(one, old, one.At)));
             var distinct = byRepeat[true]
                 .DistinctBy(one => (one.Kind, string.Concat(one.Changes.Select(change => change.Field))));
             await ConfirmAsync([.. distinct], stop);
-            isOpen = byRepeat[false].Any(one => !IsFound(one)) && (earlier.Baseline[^1].IsLost
-                || ListSuspects(earlier).Exists(Diverges));
+
+            // One clean trial does not clear a difference, unless the base has then given the candidate's reply.
+            isOpen = (byRepeat[false].Any(one => !IsFound(one))
+                && (last.Baseline[^1].IsLost || ListSuspects(last).Exists(Diverges)))
+                || ListSuspects(last).Exists(one => !trial.Differs(one.At) && !Varies(one, trial, one.At));
         }
 
         _oddLines.UnionWith(ListOddLines(minClusters: 1));
@@ -199,13 +210,16 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         if (suspects is not [{ Trial: var trial }, ..])
             return;
         await ReplayAsync(suspects, at => ChangesState(trial.Baseline[at]), stop);
-        await ReplayAsync(suspects.FindAll(one => !IsFound(one)), _ => true, stop);
+        var open = await ReplayAsync(suspects.FindAll(one => !IsFound(one)), _ => true, stop);
+        _unconfirmed.AddRange(open.Select(one => $"{one.Cause}, in too few replays to be sure"));
     }
 
-    private async Task ReplayAsync(List<Suspect> suspects, Func<int, bool> isNeeded, CancellationToken stop)
+    /// <summary>Returns the differences that have recurred, but neither often enough nor on the base.</summary>
+    private async Task<List<Suspect>> ReplayAsync(
+        List<Suspect> suspects, Func<int, bool> isNeeded, CancellationToken stop)
     {
         if (suspects is not [.., var last])
-            return;
+            return [];
         var (requests, places, isRested) = (new List<Request>(), new Dictionary<int, int>(), true);
         foreach (var (at, request) in last.Sequence.Requests.Take(last.At + 1).Index())
         {
@@ -218,19 +232,22 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             isRested = (isRested || isSuspect) && !ChangesState(last.Trial.Baseline[at]);
         }
 
-        var trial = last.Trial;
-
-        // Replays of an exit are slow, and only a listed bug ends an unchanged node by chance.
-        var replays = suspects.TrueForAll(one =>
-            one.Actual.Exit is { } exit && DifferenceJudge.FindIssue(exit, Judge.Known) is null) ? 1 : Replays;
-        for (var count = 1; count <= replays && suspects.Count > 0; count++)
+        // Two trials have shown each difference, but only the replays have the pause, so one hit is carried over.
+        var all = suspects.ConvertAll(one => (Suspect: one, Tally: new Tally(1, 1, 0), Shown: one.Trial));
+        for (var count = 1; all.Exists(one => Decide(one.Suspect, one.Tally) == Ruling.NeedsReplay); count++)
         {
-            Progress($"admin: replay {count} of {replays}; differences: {suspects.Count}");
-            trial = await pair.SendAsync(last.Sequence with { Requests = [.. requests] }, stop);
-            suspects = suspects.FindAll(one => Repeats(one, trial, places[one.At]));
+            Progress($"admin: replay {count}; differences: {all.Count}");
+            var replay = await pair.SendAsync(last.Sequence with { Requests = [.. requests] }, stop);
+            all = all.ConvertAll(one =>
+            {
+                var isHit = Repeats(one.Suspect, replay, places[one.Suspect.At]);
+                var tally = one.Tally.Add(isHit, Varies(one.Suspect, replay, places[one.Suspect.At]));
+                return (one.Suspect, tally, isHit ? replay : one.Shown);
+            });
         }
 
-        foreach (var suspect in suspects.Where(one => !IsFound(one)))
+        foreach (var (suspect, _, trial) in all.Where(
+            one => Decide(one.Suspect, one.Tally) == Ruling.Fails && !IsFound(one.Suspect)))
         {
             var at = places[suspect.At];
             var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
@@ -248,7 +265,18 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
                 Approval = whole.Approval,
             }));
         }
+
+        return [.. all.Where(one => Decide(one.Suspect, one.Tally) == Ruling.Unknown).Select(one => one.Suspect)
+            .Where(one => Judge.Fails(Judge.Describe(one, again: null)))];
     }
+
+    /// <summary>Replays of an exit are slow, and only a listed bug ends an unchanged node by chance.</summary>
+    private Ruling Decide(Suspect suspect, Tally tally) => VerdictTable.Decide(
+        suspect.Actual.Exit is { } exit && KnownExits.Find(exit, Judge.Known) is null
+            ? Observation.LostReply
+            : Observation.AdminReply,
+        tally,
+        Listing.None);
 
     /// <summary>
     /// Removes requests that the difference does not need. Each attempt starts new clusters, so the likeliest

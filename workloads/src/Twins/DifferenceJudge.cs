@@ -1,11 +1,9 @@
-using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
-using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -13,6 +11,7 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class DifferenceJudge
 {
     private const string NoAnswer = "the node does not answer";
+    private const int MaxReplayedExits = 3;
 
     /// <summary>The issues that the node under test is known to have.</summary>
     public IReadOnlyList<KnownIssue> Known { get; init; } = [];
@@ -49,11 +48,7 @@ internal sealed class DifferenceJudge
     /// matches.
     /// </summary>
     public string? FindKnownExit(Suspect suspect) =>
-        suspect.EndsBoth ? FindIssue(suspect.Actual.Exit, Known) : null;
-
-    /// <summary>Returns the ID of the first issue that matches a node's exit, or null.</summary>
-    public static string? FindIssue(NodeError? exit, IEnumerable<KnownIssue> issues) =>
-        exit is null ? null : issues.FirstOrDefault(issue => MatchesExit(issue, exit))?.Id;
+        suspect.EndsBoth ? KnownExits.Find(suspect.Actual.Exit, Known) : null;
 
     /// <param name="again">
     /// The candidate's reply in another trial. If it differs, the approval line records the reply as varying.
@@ -74,7 +69,7 @@ internal sealed class DifferenceJudge
             Returns = suspect.Opinion.Returns,
             Like = suspect.Like,
             Inside = suspect.Actual.Sent.Inside,
-            SharedExit = suspect.EndsBoth ? FormatSignature(suspect.Actual.Exit!) : null,
+            SharedExit = suspect.EndsBoth ? KnownExits.FormatSignature(suspect.Actual.Exit!) : null,
             Approval = suspect.Actual.IsLost || suspect.Opinion.Returns is not null ? null : line,
             Reproduction = suspect.Opinion is { ConfirmedBy: null, Fixes: null }
                 ? Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Baseline, suspect.Trial.Candidate)
@@ -85,6 +80,17 @@ internal sealed class DifferenceJudge
     /// <summary>Checks whether only the candidate hung, or exited without a known cause.</summary>
     public bool HasFailedNode(TwinPair pair) =>
         pair.Hang is not null || pair.CandidateExits.Any(one => FindOpenBug(one.Exit) is null);
+
+    /// <summary>
+    /// Sends each sequence that has ended only the candidate to both builds again, and lets their timers run out. An
+    /// exit that the base then has too is no longer the candidate's.
+    /// </summary>
+    public async Task ReplayExitsAsync(TwinPair pair, CancellationToken stop)
+    {
+        var lone = pair.CandidateExits.Where(one => one.Sequence is not null && FindOpenBug(one.Exit) is null);
+        foreach (var (_, sequence) in lone.Take(MaxReplayedExits).ToList())
+            await pair.SendAsync(sequence! with { Requests = sequence.Requests.Add(new(Request.Sleep, "3000")) }, stop);
+    }
 
     /// <summary>
     /// Adds the candidate build's hangs and exits to the report as failures, even if not reproducible. Exits caused by
@@ -103,7 +109,7 @@ internal sealed class DifferenceJudge
                 continue;
             }
 
-            var back = FindIssue(exit, Listed) is { } old ? $" ({old} is back)" : "";
+            var back = KnownExits.Find(exit, Listed) is { } old ? $" ({old} is back)" : "";
             var cause = $"only the {report.Candidate} node exited{sequence?.Route.Description}: {exit.Signature}{back}";
             var lines = sequence is null ? [] : PasteText.Format(sequence);
             var difference = new TwinDifference(cause, [.. lines], "exit", "none like it", exit.ShortText)
@@ -165,8 +171,7 @@ internal sealed class DifferenceJudge
         return fields.Count > 1 ? $"(varies) in {string.Join(", ", fields)}" : "(varies)";
     }
 
-    private string? FindOpenBug(NodeError exit) =>
-        Known.FirstOrDefault(issue => MatchesExit(issue, exit) || Resembles(issue, exit))?.Id;
+    private string? FindOpenBug(NodeError exit) => KnownExits.FindSimilar(exit, Known);
 
     private static TwinDifference DescribeHang(Suspect hang, string side) => new(
         $"{hang.Sequence.Table.Protocol}: only the {side} node stopped answering{hang.Sequence.Route.Description}",
@@ -177,24 +182,6 @@ internal sealed class DifferenceJudge
     {
         Wrong = "it timed out twice in a row while the other answered, even if a new node does not repeat that",
     };
-
-    private static string FormatSignature(NodeError exit) => Signatures.Join(Cause.NodeDown, exit.Signature);
-
-    /// <summary>
-    /// Checks whether a node's exit matches a known issue. Skips error patterns that need disk evidence, because they
-    /// are too broad without it.
-    /// </summary>
-    private static bool MatchesExit(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
-        || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Lists(FormatSignature(exit))
-            || (down is { Proof: StopProof.None, Error: { } error } && KnownIssue.Pattern(error).IsMatch(exit.Text)));
-
-    /// <summary>
-    /// Checks whether a node's exit message matches a known issue, ignoring any required disk evidence. Crashes never
-    /// match. This keeps intermittent known bugs from failing a build comparison.
-    /// </summary>
-    private static bool Resembles(KnownIssue issue, NodeError exit) => !exit.IsCrash
-        && issue.Explanations.OfType<NodeDownExplanation>()
-            .Any(down => down.Error is { } error && KnownIssue.Pattern(error).IsMatch(exit.Text));
 
     /// <summary>
     /// Checks whether a node's reply matches Redis's. Errors are compared by code only, and Redis's "unknown" errors

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -11,7 +12,7 @@ internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
     /// The thresholds for confirming or dismissing a difference between builds on replay. They count batches rather
     /// than replies, because one stall affects many replies.
     /// </summary>
-    private const int Hits = 16, MaxMisses = 2;
+    private static readonly int Hits = VerdictTable.Find(Observation.ReplyUnderLoad).Hits, MaxMisses = 2;
 
     private const int MaxSuspects = 4, Copies = 4, Neighbours = 8;
 

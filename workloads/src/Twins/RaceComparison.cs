@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -16,7 +17,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     /// How often the candidate must produce an outcome, before the baseline does once, for the outcome to count as new.
     /// An outcome that merely doubled in frequency passes once in 190,000 times.
     /// </summary>
-    private const int Hits = 30;
+    private static readonly int Hits = VerdictTable.Find(Observation.RaceOutcome).Hits;
 
     public List<TwinDifference> Differences { get; } = [];
 

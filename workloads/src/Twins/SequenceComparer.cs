@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -134,7 +135,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     }
 
     private string? FindIssue(Trial trial) =>
-        DifferenceJudge.FindIssue(trial.Baseline.LastOrDefault()?.Exit, judge.Known.Concat(judge.Listed));
+        KnownExits.Find(trial.Baseline.LastOrDefault()?.Exit, judge.Known.Concat(judge.Listed));
 
     private string DescribeLoss(Trial trial) => FindIssue(trial) is { } id
         ? $"{id} ends {(trial.EndsBoth(trial.Comparable) ? "both nodes" : $"the {Baseline} node")}"

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -11,13 +12,9 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedger ledger, Action<string> progress)
 {
     /// <summary>
-    /// The replays needed to confirm a reply difference: first on the current clusters, then on new ones. A coin flip
-    /// passes all about once in a million times.
+    /// The replays on the used clusters that make a difference worth shrinking. Those of a crash are slow.
     /// </summary>
-    private const int FirstReplays = 4, FinalReplays = 16;
-
-    /// <summary>The replays needed to confirm a crash or hang. They are few because each takes seconds.</summary>
-    private const int FirstLossReplays = 1, FinalLossReplays = 2;
+    private const int FirstReplays = 4, FirstLossReplays = 1;
 
     private const int MaxCausesPerSymptom = 3;
 
@@ -87,7 +84,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
                 (one.Writer ?? one.Kind, one.ApprovedCause) == (suspect.Writer ?? suspect.Kind, suspect.ApprovedCause));
             if (IsCovered(suspect, same) || IsReturnShown(suspect, confirmed))
                 continue;
-            var result = await pair.ReplayAsync(suspect, suspect.Actual.IsLost ? FinalLossReplays : FinalReplays, stop);
+            var result = await pair.ReplayAsync(suspect, CountHits(suspect), stop);
             if (result == ReplayResult.Repeated)
             {
                 var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
@@ -115,6 +112,9 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     public static bool CoverAllFields(IEnumerable<Suspect> examples, Suspect suspect) =>
         !suspect.Changes.Select(change => change.Field)
             .Except(examples.SelectMany(one => one.Changes, (_, change) => change.Field), StringComparer.Ordinal).Any();
+
+    private static int CountHits(Suspect suspect) =>
+        VerdictTable.Find(suspect.Actual.IsLost ? Observation.LostReply : Observation.Reply).Hits;
 
     /// <summary>
     /// Checks whether similar differences cover this one, so that it needs no separate report or approval.
@@ -181,7 +181,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         if (!judge.Fails(judge.Describe(suspect, again: null)) || ++_failures > 1 || judge.Proven is not { } announce)
             return;
         var isLost = suspect.Actual.IsLost;
-        if (await pair.ReplayAsync(suspect, isLost ? FinalLossReplays : FinalReplays, stop) != ReplayResult.Repeated)
+        if (await pair.ReplayAsync(suspect, CountHits(suspect), stop) != ReplayResult.Repeated)
             return;
         var again = isLost ? null : await pair.SendAsync(suspect.Sequence, stop);
         if (judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At)) is var one && judge.Fails(one))

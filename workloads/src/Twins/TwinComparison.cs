@@ -74,14 +74,14 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     public Action<string> Progress { get; init; } = _ => { };
 
-    /// <summary>Other work to do after the core sections. Its time does not count towards the duration.</summary>
-    public Func<Task> AfterCore { get; init; } = () => Task.CompletedTask;
-
-    /// <summary>Sends every request in the tables to both builds, then repeats requests until the time is up.</summary>
-    public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
+    /// <summary>Sends the core sections, which take seconds.</summary>
+    /// <returns>
+    /// A function that sends every other request, repeats requests until the time is up, and reports. The time until
+    /// it is called does not count.
+    /// </returns>
+    public async Task<Func<Task<TwinReport>>> BeginAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
         var suspects = new SuspectList(pair, Judge, _ledger, Progress);
-        var races = new RaceComparison(pair, Progress);
         var schedule = new TwinSchedule(tables, report.Seed) { Touched = Touched };
         _comparer = new(pair, Judge, _ledger, suspects)
         {
@@ -91,12 +91,28 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Count = Count,
         };
         (_began, _deadline) = (time.GetTimestamp(), duration + MaxOvertime);
+        var core = schedule.ListCore();
+        await SendAloneAsync(core, stop);
+        await DiscardSlowedAsync(core);
+        var paused = time.GetTimestamp();
+        return () =>
+        {
+            _began += time.GetTimestamp() - paused;
+            return FinishAsync(report, schedule, suspects, duration, stop);
+        };
+    }
+
+    private async Task<TwinReport> FinishAsync(
+        TwinReport report, TwinSchedule schedule, SuspectList suspects, TimeSpan duration, CancellationToken stop)
+    {
+        var races = new RaceComparison(pair, Progress);
         await SendSectionsAsync(schedule, SendsAll ? _deadline : duration, stop);
         _comparer.ForgetLosses();
         if (Derives)
             await DeriveAsync(schedule, races, SendsAll ? _deadline : duration, stop);
         await RepeatAsync(schedule, duration, stop);
         report = await suspects.ConfirmAsync(report, stop);
+        await Judge.ReplayExitsAsync(pair, stop);
         await pair.RenewAsync();
         var unconfirmed = _ledger.ListUnconfirmed().ToList();
         if (_ledger.IsCandidateErratic)
@@ -117,12 +133,6 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     private async Task SendSectionsAsync(TwinSchedule schedule, TimeSpan end, CancellationToken stop)
     {
-        var core = schedule.ListCore();
-        await SendAloneAsync(core, stop);
-        await DiscardSlowedAsync(core);
-        var paused = time.GetTimestamp();
-        await AfterCore();
-        _began += time.GetTimestamp() - paused;
         var more = schedule.DrawSections(SectionTier.More, SendsAll ? SectionTier.Nightly : SectionTier.More);
         if (!await SendTogetherAsync("sequences of further sections", more, _deadline, stop))
             _doubts.Add(Starved);

@@ -1,5 +1,8 @@
+using System.IO.Compression;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -35,7 +38,7 @@ internal sealed class LifeComparisonTests
         var comparison = new LifeComparison([lane], new([.. issues], []), TimeProvider.System)
         {
             Budget = TimeSpan.Zero,
-            NeedsFirstTier = true,
+            MayOverrun = true,
         };
 
         var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
@@ -74,17 +77,82 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
-    public async Task An_outcome_that_varies_in_either_build_is_no_difference(
+    public async Task An_outcome_that_the_base_gives_too_or_the_candidate_gives_once_is_no_difference(
         [Values(LifeOutcome.Registry, LifeOutcome.Queries, LifeOutcome.Stuck)] string name, [Values] bool inBase)
     {
         var always = When(life => life.Step.Name == "restart rotating", name, "racing");
         Build late = (life, earlier, outcome) => earlier == 5 ? always(life, earlier, outcome) : outcome;
-        Build early = (life, earlier, outcome) => earlier < 5 ? always(life, earlier, outcome) : outcome;
+        Build early = (life, earlier, outcome) => earlier == 0 ? always(life, earlier, outcome) : outcome;
 
         var report = await (inBase ? CompareAsync(late, always) : CompareAsync(Correct, early));
 
         Assert.That(report.Differences, Is.Empty);
         Assert.That(report.NotCompared, Has.Some.Contains("did not repeat"));
+    }
+
+    [TestCase(2, Verdict.Invalid)]
+    [TestCase(25, Verdict.Valid)]
+    public async Task A_difference_that_recurs_by_turns_counts(int period, Verdict verdict)
+    {
+        var always = When(life => life.Step.Name == "restart rotating", LifeOutcome.Registry, "racing");
+
+        var report = await CompareAsync(
+            Correct, (life, earlier, outcome) => earlier % period == 0 ? always(life, earlier, outcome) : outcome);
+
+        Assert.That(report.Verdict, Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public async Task A_difference_that_recurs_too_seldom_is_unknown()
+    {
+        var always = When(life => life.Step.Name == "restart rotating", LifeOutcome.Registry, "racing");
+
+        var report = await CompareAsync(
+            Correct, (life, earlier, outcome) => earlier < 3 ? always(life, earlier, outcome) : outcome);
+
+        Assert.That((report.Verdict, report.Differences.Length), Is.EqualTo((Verdict.Unknown, 0)));
+    }
+
+    [Test]
+    public async Task Stored_lives_are_decided_again_without_a_node()
+    {
+        using var folder = TemporaryFolder.Create("lives");
+        var clear = When(
+            life => life.Has("enable-storage") && life.Has("join"), LifeOutcome.Violations, LifeViolations.ClearStore);
+        var path = Path.Combine(folder.Path, LifeLog.FileName);
+
+        var report = await CompareAsync(Correct, clear, folder: folder.Path);
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(LifeLog.Judge(path).ListDetails(), Is.EqualTo(report.ListDetails()));
+    }
+
+    [Test]
+    public async Task A_stored_violation_is_attributed_to_a_bug_that_was_listed_later()
+    {
+        using var folder = TemporaryFolder.Create("lives");
+        var clear = When(
+            life => life.Has("enable-storage") && life.Has("join"), LifeOutcome.Violations, LifeViolations.ClearStore);
+        var report = await CompareAsync(null, clear, folder: folder.Path);
+
+        var again = LifeLog.Judge(Path.Combine(folder.Path, LifeLog.FileName), new(KnownIssueFile.ShippedIssues, []));
+
+        Assert.That((report.Differences.Length, again.Differences.Length), Is.EqualTo((1, 0)));
+        Assert.That(again.Notes, Has.One.EndsWith("known bugs seen: U-18"));
+    }
+
+    [TestCase("")]
+    [TestCase("""{"header":{"version":2}}""")]
+    [TestCase("[1]")]
+    public async Task A_damaged_or_newer_log_is_refused(string text)
+    {
+        using var folder = TemporaryFolder.Create("lives");
+        var path = Path.Combine(folder.Path, LifeLog.FileName);
+        await using (var file = new StreamWriter(new GZipStream(File.Create(path), CompressionLevel.Fastest)))
+            await file.WriteLineAsync(text);
+
+        Assert.That(() => LifeLog.Judge(path),
+            Throws.TypeOf<MalformedInputException>().With.Message.Contains("run the lives again"));
     }
 
     [Test]
@@ -131,14 +199,20 @@ internal sealed class LifeComparisonTests
             .Verdict, Is.EqualTo(Verdict.Valid));
     }
 
-    [TestCase("restart", ExpectedResult = Verdict.Valid)]
-    [TestCase("write", ExpectedResult = Verdict.Invalid)]
-    public async Task<Verdict> A_damaged_node_may_be_newly_refused_but_not_halt_later(string verb)
+    [Test]
+    public async Task A_new_refusal_or_halt_of_a_damaged_node_needs_an_approval(
+        [Values("restart", "write")] string verb)
     {
         var stopping = When(
-            life => life.Has("restart without enabled") && life.Step.Verb == verb, LifeOutcome.Status, "exits: no KEK");
+            life => life.Has("restart without enabled") && life.IsDamaged && life.Step.Verb == verb,
+            LifeOutcome.Status,
+            "exits: no KEK");
 
-        return (await CompareAsync(Correct, stopping)).Verdict;
+        var report = await CompareAsync(Correct, stopping);
+        var approved =
+            await CompareAsync(Correct, stopping, string.Join('\n', report.Differences.Select(one => one.Approval)));
+
+        Assert.That((report.Verdict, approved.Verdict), Is.EqualTo((Verdict.Invalid, Verdict.Valid)));
     }
 
     [Test]
@@ -260,19 +334,22 @@ internal sealed class LifeComparisonTests
         (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
 
     private static async Task<TwinReport> CompareAsync(
-        Build? old, Build now, string approved = "", string? listed = null, bool isRecorded = true)
+        Build? old, Build now, string approved = "", string? listed = null, bool isRecorded = true,
+        string? folder = null)
     {
         await using var lane = new LifeLane(old is null ? null : new FakeRunner(old), new FakeRunner(now));
         var issues = KnownIssueFile.ShippedIssues.Where(issue => issue.Id == listed).ToList();
         var bugs = isRecorded ? new LifeBugs([], issues) : new LifeBugs(issues, []);
+        var empty = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
+        using var log = folder is null ? null : new LifeLog(folder, empty, bugs, approved: null);
         var comparison = new LifeComparison([lane], bugs, TimeProvider.System)
         {
+            Log = log,
             Budget = TimeSpan.FromHours(1),
             LastTier = isRecorded ? 0 : 1,
-            NeedsFirstTier = true,
+            MayOverrun = true,
             Approved = new("approved.txt", approved),
         };
-        var empty = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
         return comparison.Approved.ApplyTo(await comparison.RunAsync(empty, CancellationToken.None));
     }
 
@@ -280,7 +357,7 @@ internal sealed class LifeComparisonTests
     {
         private readonly Dictionary<string, int> _runs = new(StringComparer.Ordinal);
 
-        public Task<LifeOutcome> RunAsync(Life life, bool isReplay, CancellationToken stop)
+        public Task<LifeOutcome> RunAsync(Life life, TrialKind kind, CancellationToken stop)
         {
             var earlier = _runs[$"{life}"] = _runs.GetValueOrDefault($"{life}", -1) + 1;
             var outcome = build(life, earlier, new() { HasDecryptedValue = true });

@@ -54,12 +54,13 @@ internal sealed class LifeExplorerTests
     }
 
     [Test]
-    public void A_refused_start_is_retried_and_undone()
+    public void A_refused_start_is_undone_at_once_and_retried_later()
     {
         var explorer = new LifeExplorer(1);
         explorer.Add(Life.Parse("lone, write, delete log"), exit: "no log", lane: this);
 
-        Assert.That(explorer.Take(2, this).Select(life => life.LastStep), Is.EqualTo(["retry", "undo"]));
+        Assert.That(explorer.Take(0, this).Select(life => life.LastStep), Is.EqualTo(["undo"]));
+        Assert.That(explorer.Take(2, this).Select(life => life.LastStep), Does.Contain("retry"));
     }
 
     [TestCase("lone", ExpectedResult = false)]
@@ -74,14 +75,15 @@ internal sealed class LifeExplorerTests
         return batches.Max() == 1;
     }
 
-    [TestCase("STEP restart", "needs a life")]
     [TestCase("START lone\nSTEP reboot", "not a step")]
     [TestCase("START lone\nSTEP old store @1", "from @0 to @0")]
     [TestCase("START lone\nSTEP old store", "earlier step")]
     [TestCase("START lone\nSTEP restart @0", "leave out the @")]
     [TestCase("START lone\nSTEP lead", "with pair")]
     [TestCase("START lone\nSTEP undo", "after a step")]
-    [TestCase("START lone\nRESTART", "use STEP")]
+    [TestCase("START lone\nSTEP entry bootstrap intact", "after the step stop")]
+    [TestCase("START lone\nSTEP stop\nSTEP write", "after the step start")]
+    [TestCase("START lone\nSTEP call add group=2", "with groups")]
     public void A_wrong_life_in_a_file_is_refused(string rows, string message) => Assert.That(
         () => RequestFile.Parse($"protocol admin\n{rows} => {{}}\n", "life.txt"),
         Throws.TypeOf<MalformedInputException>().With.Message.Contains(message));

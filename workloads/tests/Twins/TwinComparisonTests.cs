@@ -54,14 +54,12 @@ internal sealed class TwinComparisonTests
         var comparison = new TwinComparison(pair, reader.Tables, time)
         {
             Judge = new() { Fails = _ => true, Proven = _ => events.Add("proven") },
-            AfterCore = () => Task.Run(() =>
-            {
-                events.Add("other work");
-                time.Advance(TimeSpan.FromHours(1));
-            }),
         };
 
-        var report = await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);
+        var finish = await comparison.BeginAsync(new("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);
+        events.Add("other work");
+        time.Advance(TimeSpan.FromHours(1));
+        var report = await finish();
 
         Assert.That(events, Is.EqualTo(["proven", "other work"]));
         Assert.That(report.Doubts, Has.None.Contains("time ran out"));

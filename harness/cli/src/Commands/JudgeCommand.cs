@@ -3,13 +3,16 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -24,7 +27,8 @@ internal static class JudgeCommand
     {
         var directory =
             new RunArgument("Folder of a stored run. Of a campaign, the stored result is shown. Runs in tar "
-            + "archives, or anywhere below a folder, get one line each and are left unchanged.");
+            + "archives, or anywhere below a folder, get one line each and are left unchanged. "
+            + $"A file {LifeLog.FileName}, or the folder of twins, has its lives decided again.");
         var (archive, known, verbose) =
             (new ArchiveOption(), new KnownIssueOptions(), ClusterOptions.CreateVerboseOption());
         var command = new Command("judge", Summary) { directory, archive, verbose };
@@ -33,6 +37,12 @@ internal static class JudgeCommand
         command.SetAction(async (parsed, cancel) =>
         {
             var folder = new RunFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(parsed.GetRequiredValue(directory))));
+            if (FindLives(folder.Root) is { } log)
+            {
+                var isChosen = known.All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option));
+                return JudgeLives(log, isChosen ? known.Read(parsed) : null, parsed.InvocationConfiguration.Output);
+            }
+
             if (NewCauses.IsCampaign(folder.Root))
             {
                 return known.All.FirstOrDefault(option => ProjectOptions.IsOnCommandLine(parsed, option)) is { } given
@@ -63,6 +73,20 @@ internal static class JudgeCommand
         return command;
     }
 
+    private static string? FindLives(string path) =>
+        File.Exists(path) && path.EndsWith(".jsonl.gz", StringComparison.Ordinal) ? path
+        : !NewCauses.IsCampaign(path) && Path.Combine(path, LifeLog.FileName) is var inner && File.Exists(inner) ? inner
+        : null;
+
+    /// <param name="issues">Null for the known issues with which the lives ran.</param>
+    private static int JudgeLives(string path, KnownIssueChoice? issues, TextWriter output)
+    {
+        var report = LifeLog.Judge(path, issues is null ? null : new LifeBugs(issues.Issues, issues.Fixed));
+        foreach (var line in report.ListDetails().Append("").Append(report.FormatHeadline()))
+            output.WriteLine(line);
+        return ExitCode.Of(report.Verdict);
+    }
+
     /// <summary>
     /// Prints a campaign's stored result. It cannot be rechecked, because its valid runs' disks were removed.
     /// </summary>
@@ -83,6 +107,8 @@ internal static class JudgeCommand
         var run = JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
             .Select(path => RunLocator.Locate(campaign, path))
             .FirstOrDefault(Directory.Exists);
-        return $"name the folder of one of its runs{(run is null ? "." : $", such as {run}")}";
+        var lives = new[] { "", LivesResult.Name }.Select(inner => Path.Combine(folder.Root, inner, LifeLog.FileName))
+            .Where(File.Exists).Select(path => $"{path} or ").FirstOrDefault();
+        return $"name {lives}the folder of one of its runs{(run is null ? "." : $", such as {run}")}";
     }
 }

@@ -35,7 +35,8 @@ internal sealed class BenchClusterTests
     {
         using var folder = new TestFolder();
         var tuning = (RandomPlans.Defaults with { KekService = KeyServiceKind.Gcp }).Tuning;
-        await using var bench = await BenchCluster.StartAsync(Node, 1, tuning, null, folder.At("a"), default);
+        await using var bench =
+            new BenchCluster(await BenchCluster.StartNodesAsync(Node, 1, tuning, null, folder.At("a"), default));
         await bench.EncryptAsync(default);
 
         var sidecar = SidecarContent.Parse(await bench.Cluster.Nodes[0].ReadSidecarAsync(default));

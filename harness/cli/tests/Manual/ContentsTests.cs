@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
@@ -28,6 +29,12 @@ internal sealed class ContentsTests
 
         Assert.That(words, Is.InRange(1, 9000));
     }
+
+    [Test]
+    public void The_manual_prints_the_table_of_verdicts() => Assert.That(
+        Read("docs/lives.md"),
+        Does.Contain(
+            $"|---|\n{string.Concat(VerdictTable.Rules.Select(rule => $"| {rule.Meaning} | {rule.Hits} |\n"))}\n"));
 
     /// <summary>Released messages, stored verdicts and copied files name these pages, so they cannot move.</summary>
     [TestCase("ci.md", "(reference/workflows.md)")]

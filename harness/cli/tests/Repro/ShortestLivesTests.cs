@@ -24,8 +24,9 @@ internal sealed class ShortestLivesTests
 
     private sealed class FailingRunner(string steps, string violation) : ILifeRunner
     {
-        public Task<LifeOutcome> RunAsync(Life life, bool isReplay, CancellationToken stop) => Task.FromResult(
-            new LifeOutcome().Add(LifeOutcome.Violations, $"{life}" == steps && !isReplay ? [violation] : []));
+        public Task<LifeOutcome> RunAsync(Life life, TrialKind kind, CancellationToken stop) => Task.FromResult(
+            new LifeOutcome()
+                .Add(LifeOutcome.Violations, $"{life}" == steps && kind == TrialKind.First ? [violation] : []));
 
         public Task StopAsync(CancellationToken stop) => Task.CompletedTask;
 

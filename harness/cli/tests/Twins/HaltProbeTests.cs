@@ -1,5 +1,5 @@
-using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Workloads.Scripts;
 using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Cli.Tests.Twins;

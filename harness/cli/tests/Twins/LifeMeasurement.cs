@@ -11,12 +11,36 @@ internal sealed class LifeMeasurement
     private const int FewSteps = 40;
 
     [Test]
+    public async Task MeasureGuards()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        var lanes = CreateLanes(disks.Path);
+        var cases = GuardTable.Cases.Where((_, at) => at % 4 == 0).ToList();
+        var (stop, cpu) = (CancellationToken.None, Environment.CpuUsage.TotalTime);
+
+        await Task.WhenAll(lanes.Select(async (lane, number) =>
+        {
+            await using (lane)
+            {
+                foreach (var one in cases.Where((_, at) => at % lanes.Count == number))
+                {
+                    foreach (var life in one.Life.ListPrefixes(after: one.Phase.Depth)
+                        .Where(life => life.Step.IsStart || life == one.Life))
+                        await lane.RunAsync(life, TrialKind.First, stop);
+                }
+            }
+        }));
+
+        var each = (Environment.CpuUsage.TotalTime - cpu).TotalMilliseconds / cases.Count;
+        await TestContext.Progress.WriteLineAsync($"  lives: {each:0.0} CPU ms for each of {cases.Count} guard cases");
+    }
+
+    [Test]
     public async Task Measure()
     {
         using var disks = TemporaryFolder.Create("lives");
         using var end = new CancellationTokenSource();
-        var lanes = Enumerable.Range(1, Environment.ProcessorCount + 1)
-            .Select(lane => new LifeLane(null, LiveLifeTests.CreateRunner($"{disks.Path}/{lane}"))).ToList();
+        var lanes = CreateLanes(disks.Path);
         var comparison = new LifeComparison(lanes, new([], []), TimeProvider.System) { Budget = TimeSpan.FromHours(1) };
         var running = comparison.RunAsync(new("expected", "actual", 1), end.Token);
 
@@ -39,4 +63,10 @@ internal sealed class LifeMeasurement
             return (comparison.Steps, cpu, Environment.WorkingSet);
         }
     }
+
+    private static List<LifeLane> CreateLanes(string folder) =>
+    [
+        .. Enumerable.Range(1, Environment.ProcessorCount + 1)
+            .Select(lane => new LifeLane(null, LiveLifeTests.CreateRunner($"{folder}/{lane}"))),
+    ];
 }

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
 
@@ -26,14 +27,56 @@ internal sealed class LiveLifeTests
         await using var runner = CreateRunner(disks.Path, driver: driver);
         var trunk = Life.Parse("lone, bootstrap, enable-storage, write");
 
-        var refused = await runner.RunAsync(trunk.Then("restart wrong-kek"), isReplay: false, CancellationToken.None);
+        var refused = await runner.RunAsync(trunk.Then("restart wrong-kek"), TrialKind.First, CancellationToken.None);
         var restarted =
-            await runner.RunAsync(trunk.Then("restart").Then("write"), isReplay: false, CancellationToken.None);
+            await runner.RunAsync(trunk.Then("restart").Then("write"), TrialKind.First, CancellationToken.None);
 
         Assert.That(refused.Exit, Does.Contain("unwrap"));
         Assert.That(refused.HasCrashed, Is.False);
         Assert.That(restarted[LifeOutcome.Rows], Is.SupersetOf(["r.3: key 1, n1, epoch 0", "s.5: key 1, n1, epoch 1"]));
         Assert.That(refused[LifeOutcome.Violations].Concat(restarted[LifeOutcome.Violations]), Is.Empty);
+    }
+
+    [Test]
+    public async Task A_new_step_is_one_record()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path);
+        var step =
+            new LifeStep("rotate-far", "rotate to key 70", new KeyCall(KeyVerb.RotateRaft) { Key = 70 }, _ => null);
+
+        var outcome = await runner.RunAsync(Life.Parse("lone, bootstrap").Then(step), TrialKind.First, default);
+
+        Assert.That(outcome[LifeOutcome.Keys], Does.Contain("active: key 1 and key 70"));
+    }
+
+    /// <summary>Each case shows that its damage reaches the node.</summary>
+    [TestCase("BSR, kek pipe, start", Driver.Process, "exits: .*KEK")]
+    [TestCase("BSR, kek mode 640, start", Driver.Docker, "exits: .*KEK")]
+    [TestCase("BSR, sidecar loop, start", Driver.Docker, "exits: .*sidecar")]
+    [TestCase("BSR, start disk-full", Driver.Process, "exits: ")]
+    [TestCase("BSR, start disk-full", Driver.Docker, "Unimplemented")]
+    [TestCase("B, entry rotate-storage intact, start", Driver.Process, "active: key 9 and key 2")]
+    [TestCase("B, entry rotate-storage cut 7, start", Driver.Docker, "exits: ")]
+    [TestCase("BSR, registry storage n1 9, start", Driver.Process, "exits: .*local_epoch")]
+    [TestCase("B, start, sidecar blocked, call rotate-raft", Driver.Docker, "exits: ")]
+    [TestCase("B, start, sidecar blocked, call rotate-raft, repair", Driver.Process, "active: key 1 and key 9")]
+    [TestCase("BSR, read 1 torn start", Driver.Process, "exits: .*sidecar")]
+    [TestCase("BS, rows, start", Driver.Process, "\"reads\"")]
+    public async Task A_guard_fires(string text, Driver driver, string expected)
+    {
+        using var engine = driver == Driver.Docker ? await RealEngine.ConnectAsync() : null;
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path, driver: driver);
+        var steps = text.Split(", ");
+
+        var outcome = await runner.RunAsync(
+            steps[1..].Aggregate(GuardTable.ParsePhase(steps[0]).Then("stop"), (life, step) => life.Then(step)),
+            TrialKind.First,
+            CancellationToken.None);
+
+        Assert.That($"{outcome}", Does.Match($"(?i){expected}"));
+        Assert.That(outcome[LifeOutcome.Violations], Is.Empty);
     }
 
     [Test]
@@ -43,7 +86,7 @@ internal sealed class LiveLifeTests
         await using var runner = CreateRunner(disks.Path, "lost-sidecar-accepted");
         var life = Life.Parse("lone, bootstrap, enable-storage, write, delete sidecar");
 
-        var outcome = await runner.RunAsync(life, isReplay: true, CancellationToken.None);
+        var outcome = await runner.RunAsync(life, TrialKind.Replay, CancellationToken.None);
 
         Assert.That(outcome.Evidence.Lines, Has.One.Match("^RawGet r.3: .*key").And.Some.StartsWith("log of n1: "));
     }
@@ -64,7 +107,7 @@ internal sealed class LiveLifeTests
             Subjects.Name(Driver.Process, wrapper, null, commit: null), RandomPlans.Defaults, disks.Path);
 
         var outcome = await runner.RunAsync(
-            Life.Parse("lone, bootstrap, restart without enabled"), isReplay: true, CancellationToken.None);
+            Life.Parse("lone, bootstrap, restart without enabled"), TrialKind.Replay, CancellationToken.None);
 
         Assert.That(outcome.Exit, Does.Contain("nil map"));
         Assert.That(outcome.HasCrashed, Is.True);
@@ -78,7 +121,7 @@ internal sealed class LiveLifeTests
         using var disks = TemporaryFolder.Create("lives");
         await using var runner = CreateRunner(disks.Path, defect);
 
-        var outcome = await runner.RunAsync(Life.Parse(life), isReplay: true, CancellationToken.None);
+        var outcome = await runner.RunAsync(Life.Parse(life), TrialKind.Replay, CancellationToken.None);
 
         Assert.That(outcome.Exit, Does.Contain("local_epoch"));
         Assert.That(outcome[LifeOutcome.Violations], Is.Empty);
@@ -91,7 +134,7 @@ internal sealed class LiveLifeTests
         using var disks = TemporaryFolder.Create("lives");
         await using var runner = CreateRunner(disks.Path, defect);
 
-        var outcome = await runner.RunAsync(Life.Parse(life), isReplay: true, CancellationToken.None);
+        var outcome = await runner.RunAsync(Life.Parse(life), TrialKind.Replay, CancellationToken.None);
 
         Assert.That(outcome[LifeOutcome.Status], Is.EqualTo([LifeOutcome.Runs]));
         Assert.That(outcome[LifeOutcome.Violations].SingleOrDefault(), Is.EqualTo(violation));

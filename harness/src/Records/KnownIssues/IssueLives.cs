@@ -12,6 +12,11 @@ internal sealed record IssueLives(string Trigger)
     /// </summary>
     public ImmutableArray<string> Shows { get; init; } = [];
 
+    /// <summary>
+    /// Facts by which the bug shows before it does harm, each as a field of a step's outcome and a part of its text.
+    /// </summary>
+    public ImmutableArray<string> Signs { get; init; } = [];
+
     /// <summary>The shortest lifecycle tests that show the bug, as comma-separated steps.</summary>
     public ImmutableArray<string> Shortest { get; init; } = [];
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
@@ -30,6 +31,8 @@ internal sealed class ApprovedChanges
             _lines[digest] = at + 1;
         }
     }
+
+    public ImmutableArray<string> Digests => [.. _lines.Keys];
 
     /// <param name="shown">The cause as the reviewer reads it.</param>
     public static string FormatLine(string cause, string old, string now, string shown)

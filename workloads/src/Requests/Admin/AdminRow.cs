@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -27,24 +28,48 @@ internal static partial class AdminRow
     public static bool BeginsLife(Request row) => row.Operation == Start && Life.Worlds.Contains(row.Arguments);
 
     /// <summary>
-    /// Starts a node lifecycle test from a START row, or extends <c>life</c> with a STEP row. Returns null for a row
-    /// outside such a test.
+    /// Begins a life with a START row, or extends it with a STEP row. Other rows act on its cluster, but have no
+    /// number.
     /// </summary>
     /// <exception cref="FormatException">The row cannot follow that life.</exception>
-    public static Life? Continue(Life? life, Request row) => (row.Operation, life) switch
+    public static Life Continue(Life? life, Request row) => (row.Operation, life) switch
     {
-        (Start, _) => BeginsLife(row) ? Life.Parse(row.Arguments) : null,
-        (Step, null) =>
-            throw new FormatException("STEP needs a life: begin with START lone, START pair or START groups"),
+        (Start, _) => BeginsLife(row) ? Life.Parse(row.Arguments) : Life.Begin((ClusterStep.Found)ToStep(row)),
+        (_, null) => throw new FormatException($"{row.Operation} needs a cluster: begin with START"),
         (Step, _) => life.Then(row.Arguments),
-        (_, null) => null,
-        _ => throw new FormatException($"{row.Operation} is not a step of a life: use STEP, or START 1 1"),
+        (_, { IsStopped: true }) => throw new FormatException($"{row.Operation} needs a running node: add STEP start"),
+        _ => life,
     };
+
+    /// <summary>Whether a row's reply is the outcome of a life's step, for which the disk is audited.</summary>
+    public static bool IsObserved(Request row) => row.Operation == Step || BeginsLife(row);
+
+    /// <summary>Returns the step of a row that is not <see cref="IsObserved"/>.</summary>
+    public static ClusterStep ToStep(Request row)
+    {
+        var ((node, group), words) = (row.Port, ListWords(row));
+        var flags = words.SkipWhile(word => word == Wiped).Skip(1).Select(flag => flag.TrimStart('-'));
+        return (row.Operation, words) switch
+        {
+            _ when IsCall(row) => new ClusterStep.Call(row.Operation, row.Arguments, node, group),
+            (Start, _) => new ClusterStep.Found(words[0][0] - '0', words[1][0] - '0'),
+            (Rollout, _) => new ClusterStep.Rollout([.. words]),
+            (Lead, _) => new ClusterStep.Transfer(node, group),
+            (Kill, _) => new ClusterStep.Bounce(node, Change: null, Wipes: false),
+            (Join, _) => new ClusterStep.Bounce(node, new() { Joins = true }, Wipes: true),
+            (Restart, [With, .. var assignment]) =>
+                new ClusterStep.Bounce(
+                    node, new() { Assignment = string.Join(' ', assignment).TrimStart('-') }, Wipes: false),
+            (Restart, _) => new ClusterStep.Bounce(node, new() { Without = [.. flags] }, words is [Wiped, ..]),
+            _ => new ClusterStep.Sleep(
+                TimeSpan.FromMilliseconds(int.Parse(row.Arguments, CultureInfo.InvariantCulture))),
+        };
+    }
 
     /// <exception cref="FormatException">A step of a life expects something that no outcome has.</exception>
     public static void CheckExpectations(RequestRow row)
     {
-        if (row.Sides[0][0].Operation != Step && !BeginsLife(row.Sides[0][0]))
+        if (!IsObserved(row.Sides[0][0]))
             return;
         foreach (var pattern in row.Right.Append(row.Wrong).OfType<string>())
         {

@@ -41,7 +41,7 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
         var subject = order.Subjects[0];
         var asked = _answers.Read(
             parsed, subject.Requests, subject.Node, order.Against?.Node, subject.SetupFor(scenario: null));
-        return !asked.Settings.Unencrypted && AnswersStage.Choose(order, asked with { IsLivesOnly = true }) is { } chosen
+        return !asked.Settings.Unencrypted && AnswersStage.Choose(order, asked with { Tables = [] }) is { } chosen
             ? new AnswersStage(chosen)
             : null;
     }

@@ -19,7 +19,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     private readonly Lock _recording = new();
     private readonly HashSet<string> _printed = new(StringComparer.Ordinal);
 
-    public string Name => request.IsLivesOnly ? LivesResult.Name : "answers";
+    public string Name => request.Tables is [] ? LivesResult.Name : "answers";
 
     public TimeSpan Duration => request.ExpectedDuration;
 
@@ -41,7 +41,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     public async Task RunAsync(StageContext context)
     {
         // A resumed campaign has the same node, but may have another base or other approvals.
-        var report = request is { Base: null, IsLivesOnly: false }
+        var report = request is { Base: null, Tables: not [] }
             && TwinReport.Read(context.Folder.Root) is { Baseline: TwinReport.Clear } kept
             && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
                 ? kept
@@ -51,12 +51,12 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     }
 
     private static TwinRequest? Adjust(CampaignOrder order, TwinRequest usual) =>
-        (usual.IsLivesOnly ? order.Kind.Lives : order.Kind.Answers)(order, usual);
+        (usual.Tables is [] ? order.Kind.Lives : order.Kind.Answers)(order, usual);
 
     private async Task<TwinReport> CompareAsync(StageContext context)
     {
         var (order, folder) = (context.Order, context.Folder.Root);
-        if (request.IsLivesOnly)
+        if (Name == LivesResult.Name)
             folder = Directory.CreateDirectory(Path.Combine(folder, Name)).FullName;
 
         // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.

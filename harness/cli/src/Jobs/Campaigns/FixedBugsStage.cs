@@ -96,7 +96,12 @@ internal sealed class FixedBugsStage : ICampaignStage
         {
             stop.ThrowIfCancellationRequested();
             await using var cluster = new RequestCluster(node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
-            var trial = new RequestTrial(file, cluster) { OtherBugs = _files.FindOtherBugs(issue), TimeLimit = limit };
+            var trial = new RequestTrial(file, cluster)
+            {
+                OtherBugs = _files.FindOtherBugs(issue),
+                TimeLimit = limit,
+                Open = context.Order.KnownIssues.Issues,
+            };
             return await ShortageWatch.GuardAsync(trial.RunAsync, stop);
         }
         catch (Exception failure) when (stop.IsCancellationRequested

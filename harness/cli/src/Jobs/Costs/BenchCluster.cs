@@ -8,9 +8,8 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
-using Elastickv.Jepsen.Harness.Runs.Logs;
-using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
@@ -18,7 +17,6 @@ namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 {
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan StepTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>
     /// Environment variables that make the reference node JIT-optimize during warm-up rather than during measurement.
@@ -34,26 +32,22 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
     public ICluster Cluster => cluster;
 
     /// <summary>Starts three nodes whose speed is to be measured.</summary>
-    public static Task<BenchCluster> StartAsync(
+    public static async Task<BenchCluster> StartAsync(
         RunSubject node, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
     {
         tuning = tuning with { ExtraVariables = EarlyOptimization.SetItems(tuning.ExtraVariables) };
-        return StartAsync(node, 3, tuning, defect, folder, cancellationToken);
+        return new(await StartNodesAsync(node, 3, tuning, defect, folder, cancellationToken));
     }
 
-    public static async Task<BenchCluster> StartAsync(
+    public static async Task<ICluster> StartNodesAsync(
         RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
-        CancellationToken cancellationToken, Func<ICluster, Task>? prepare = null)
+        CancellationToken cancellationToken)
     {
         var cluster = await CreateAsync(node, size, tuning, defect, folder, cancellationToken);
         try
         {
-            if (prepare is not null)
-                await prepare(cluster);
-            await cluster.StartAsync(cancellationToken);
-            return cluster.Nodes.Select(one => one.LastExit).FirstOrDefault(exit => exit is not null) is { } ended
-                ? throw new ClusterException($"{node.Node} does not start: {ended.LastLine}")
-                : new BenchCluster(cluster);
+            await new ScriptedCluster(cluster).StartAsync(node.Node, cancellationToken);
+            return cluster;
         }
         catch
         {
@@ -64,7 +58,8 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 
     /// <summary>Creates the nodes without starting them.</summary>
     public static async Task<ICluster> CreateAsync(
-        RunSubject node, int size, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
+        RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
+        CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(folder);
         return node.Driver == RunSubject.DockerDriver
@@ -101,22 +96,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 
     /// <summary>Takes the cluster through the whole rollout.</summary>
     public Task EncryptAsync(CancellationToken cancellationToken) =>
-        RollOutAsync(RolloutAction.InOrder, cancellationToken);
-
-    public async Task RollOutAsync(IEnumerable<string> actions, CancellationToken cancellationToken)
-    {
-        var timeline = new Timeline(new RunClock(TimeProvider.System), _ => { });
-        var driver = new RolloutDriver(
-            _control, RolloutCalls.Create(cluster, _control), timeline, new PhaseLog(timeline), TimeProvider.System);
-        foreach (var action in actions)
-        {
-            var isDone = await driver.TakeAsync(action, StepTimeout, () => { }, cancellationToken);
-            cancellationToken.ThrowIfCancellationRequested();
-            if (!isDone)
-                throw new ClusterException(
-                    $"the rollout step {action} failed: investigate with elastickv-jepsen rollout --faults none.");
-        }
-    }
+        new ScriptedCluster(cluster).RollOutAsync(RolloutAction.InOrder, cancellationToken);
 
     public async Task<IPEndPoint> FindLeaderAsync(CancellationToken cancellationToken) =>
         (await _control.FindLeaderAsync(LeaderTimeout, cancellationToken))?.Redis ?? throw new ClusterException(

@@ -67,7 +67,12 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         if (requests is null)
             return await RepeatScenarioAsync(issue, stop);
         await using var cluster = new RequestCluster(Template.Subject, Setup.ApplyTo(ScenarioSetup.Usual));
-        var trial = new RequestTrial(requests, cluster) { Rounds = Repeat, OtherBugs = Files.FindOtherBugs(issue) };
+        var trial = new RequestTrial(requests, cluster)
+        {
+            Rounds = Repeat,
+            OtherBugs = Files.FindOtherBugs(issue),
+            Open = Known.Issues,
+        };
         return await trial.RunAsync(stop);
     }
 

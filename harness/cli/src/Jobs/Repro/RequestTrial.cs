@@ -3,9 +3,11 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
@@ -19,7 +21,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly Stopwatch _clock = new();
-    private bool _hasLostAnswer;
+
+    /// <summary>Whether another round would not help: a node is lost, or a life cannot reach its subject.</summary>
+    private bool _isFinal;
 
     /// <summary>The number of rounds that must pass; null for the file's default.</summary>
     public int? Rounds { get; init; }
@@ -32,6 +36,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     /// file's expected replies are checked.
     /// </summary>
     public IReadOnlySet<string>? OtherBugs { get; init; }
+
+    /// <summary>The open bugs, whose violations a life may meet on its way.</summary>
+    public IReadOnlyList<KnownIssue> Open { get; init; } = [];
 
     /// <exception cref="ClusterException">The node does not start.</exception>
     public Task<ReproResult> RunAsync(CancellationToken stop) => RepeatAsync(Rounds ?? file.Rounds, stop);
@@ -49,10 +56,10 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
         for (var round = 1; clean < needed && (clean == 0 || _clock.Elapsed < TimeLimit); round++)
         {
             var result = await SendRoundAsync(round, stop);
-            if (result.Verdict == Verdict.Invalid && !_hasLostAnswer)
+            if (result.Verdict == Verdict.Invalid && !_isFinal)
                 ThrowIfRoundsInterfere(round);
             (clean, misses) = result.Verdict == Verdict.Valid ? (clean + 1, 0) : (clean, misses + 1);
-            if (result.Verdict == Verdict.Invalid || _hasLostAnswer)
+            if (result.Verdict == Verdict.Invalid || _isFinal)
                 return result with { Reason = $"{result.Reason} in round {round}" };
             if (misses == MaxMissesInARow)
                 return result with { Reason = $"{result.Reason}, and {misses} rounds in a row did not count" };
@@ -82,6 +89,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 
         // A file that a comparison wrote has the replies of its base, right or not.
         var model = OtherBugs is null || file.Rows.Exists(row => row.IsExact) ? null : new RoundModel(space, OtherBugs);
+        var check = new LifeCheck(Open);
         foreach (var row in file.DrawRound(round))
         {
             var step = LifeRowText.DescribeStep(row);
@@ -92,7 +100,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             // The first row also waits for the start of the cluster.
             _clock.Start();
             var exit = await host.FindExitAsync(waits: sent.Lost is not null, stop);
-            _hasLostAnswer = exit is not null || sent.Lost is not null;
+            _isFinal = exit is not null || sent.Lost is not null;
             if (exit is not null)
                 return End(Verdict.Invalid, "the node exited", exit);
             if (sent.Lost is { Loss: { } loss, Sent.Name: var name })
@@ -104,7 +112,11 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             if (row.Check(reply, space) is not Verdict.Valid and var verdict)
             {
                 if (step is not null && LifeRowText.DescribeViolations(row, reply) is { } broken)
-                    return broken with { Details = [.. Shorten(lines), .. broken.Details] };
+                {
+                    var evidence = host.LastStep.Outcome?.Evidence.Lines ?? [];
+                    return broken with { Details = [.. Shorten(lines), .. broken.Details, .. evidence] };
+                }
+
                 return verdict == Verdict.Invalid
                     ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
                     : End(verdict, "a request failed", Format(reply));
@@ -113,6 +125,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             // A request that may fail can be rejected, but a server error is inconclusive.
             if (model is not null && sent.Sides is [[{ IsServerError: true }]] && row.Right is [] or [AnyError])
                 return End(Verdict.Unknown, "a request failed", Format(reply));
+            if (row.Protocol == RequestTable.Admin && AdminRow.IsObserved(row.Sides[0][0])
+                && !ReplyPattern.HasError(reply) && host.LastStep is ({ } life, { } seen))
+                check.Add(row, life, seen);
             model?.Add(sent, began, _clock.Elapsed);
             if (step is null && row.Sides is not [[{ IsSleep: true }]])
                 lines.Add($"  {TextLayout.Clip(Format(reply))}");
@@ -124,6 +139,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             };
         }
 
+        _isFinal = check.Doubt is not null;
+        if (check.Doubt is { } doubt)
+            return new(Verdict.Unknown, $"the life did not reach its subject: {doubt}") { Details = Shorten(lines) };
         if (model?.FindViolation() is { } violation)
         {
             return new(Verdict.Invalid, "the replies contradict each other")

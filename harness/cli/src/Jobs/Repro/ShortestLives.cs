@@ -34,11 +34,11 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
         ReproResult? other = null;
         foreach (var life in whole.ListPrefixes())
         {
-            var outcome = await runner.RunAsync(life, isReplay: false, stop);
+            var outcome = await runner.RunAsync(life, TrialKind.First, stop);
 
             // A busy machine can cause a time-out.
             if (outcome[LifeOutcome.Violations].Contains(LifeViolations.NotServing))
-                outcome = await runner.RunAsync(life, isReplay: true, stop);
+                outcome = await runner.RunAsync(life, TrialKind.Replay, stop);
             foreach (var violation in outcome[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
             {
                 var text = LifeViolations.Describe(violation);

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Scripts;
 using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
@@ -17,15 +18,21 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
     private const int MaxLogLines = 20_000;
 
     private readonly ReflectiveClient _client = new();
-    private AdminCluster? _cluster;
     private LifeRunner? _runner;
-    private Life? _life;
-    private LifeOutcome? _outcome;
 
     public LogKinds Logs { get; } = new();
 
     /// <summary>The nodes that should be running.</summary>
-    public IReadOnlyList<INode> Watched => _cluster?.Watched ?? [];
+    public IReadOnlyList<INode> Watched => _runner?.Watched ?? [];
+
+    /// <summary>The steps since the last <c>START</c>.</summary>
+    public Life? Life { get; private set; }
+
+    /// <summary>The outcome of the last row, if that was a step of the life.</summary>
+    public LifeOutcome? Outcome { get; private set; }
+
+    /// <summary>Notes that a client may have written to the nodes.</summary>
+    public void MarkWritten() => _runner?.IsCopyStale = true;
 
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
@@ -34,7 +41,7 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
         {
             foreach (var row in sequence.Requests.TakeWhile(_ => replies is not [.., { IsLost: true }]))
                 replies.AddRange(await SendRowAsync(row, Placeholders.ShownNamespace, filter, stop));
-            var logs = (_cluster?.Nodes ?? []).Select(node => node.ReadLogTailAsync(MaxLogLines, stop));
+            var logs = (_runner?.Nodes ?? []).Select(node => node.ReadLogTailAsync(MaxLogLines, stop));
             Logs.Add((await Task.WhenAll(logs)).SelectMany(lines => lines));
             return replies;
         }
@@ -49,28 +56,25 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
     /// </summary>
     public Task<List<Reply>> SendRowAsync(Request row, string space, ReplyFilter filter, CancellationToken stop) =>
         ExitWatcher.WatchAsync(
-            row.Operation == AdminRow.Start ? [] : Watched,
+            row.Operation is AdminRow.Start or AdminRow.Step ? [] : Watched,
             new Deadline($"the step {row.Name}", Deadline.StepLimit).RunAsync(
                 end => TrySendAsync(Placeholders.Fill(row, space, filter.FindField), filter, end), stop),
             stop);
 
     public async Task DiscardAsync()
     {
-        if (Interlocked.Exchange(ref _cluster, null) is { } cluster)
-            await cluster.DisposeAsync();
         if (Interlocked.Exchange(ref _runner, null) is { } runner)
             await runner.DisposeAsync();
     }
 
-    /// <summary>Runs one lifecycle test step, unless the node already failed without an injected fault.</summary>
+    /// <summary>Takes one step of the life, unless the node has already failed without damage.</summary>
     private async Task<JsonObject> TakeStepAsync(Life life, CancellationToken stop)
     {
-        if (life is { Parent: { Fault: null }, Step.Verb: not "retry" }
-            && (_outcome!.HasExit || _outcome[LifeOutcome.Violations].Contains(LifeViolations.NotServing)))
+        if (life is { Parent.IsDamaged: false, Step.Start: not { Retries: true } } && Outcome is { } last
+            && (last.HasExit || last[LifeOutcome.Violations].Contains(LifeViolations.NotServing)))
             return ReflectiveClient.FormatError("NotSent", "the undamaged node failed in the step before");
-        _runner ??= LifeSession.CreateRunner(subject, settings, folder);
-        _outcome = await _runner.RunAsync(life, isReplay: false, stop);
-        return _outcome.ToJson();
+        Outcome = await _runner!.RunAsync(life, TrialKind.First, stop);
+        return Outcome.ToJson();
     }
 
     private async Task<List<Reply>> TrySendAsync(Request request, ReplyFilter filter, CancellationToken stop)
@@ -82,14 +86,16 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
                 await DiscardAsync();
                 if (Directory.Exists(folder))
                     Directory.Delete(folder, recursive: true);
+                (_runner, Outcome) = (LifeSession.CreateRunner(subject, settings, folder, _client), null);
             }
 
-            _life = AdminRow.Continue(_life, request);
-            if (_life is not null)
-                return [filter.Accept(request, await TakeStepAsync(_life, stop))];
-            _cluster ??= await AdminCluster.CreateAsync(subject, settings, request, folder, stop);
-            var answer = await _cluster.SendAsync(request, _client, stop);
-            if (ExitWatcher.FindExit(_cluster.Watched) is { } exit)
+            Life = AdminRow.Continue(Life, request);
+            if (AdminRow.IsObserved(request))
+                return [filter.Accept(request, await TakeStepAsync(Life, stop))];
+            var answer = request.Port.Node > Life.Size.Nodes || request.Port.Group > Life.Size.Groups
+                ? ReflectiveClient.FormatError("NotSent", "the cluster has no such node or group")
+                : await _runner!.SendAsync(Life, AdminRow.ToStep(request), stop);
+            if (ExitWatcher.FindExit(Watched) is { } exit)
                 return [ExitWatcher.Lose(request, exit)];
             return [answer is null ? Reply.CreateLost(request, "timeout") : filter.Accept(request, answer)];
         }

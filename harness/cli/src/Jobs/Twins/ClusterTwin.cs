@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
@@ -21,7 +22,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
     private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(40), Pause = TimeSpan.FromMilliseconds(500);
 
     private readonly List<NodeError> _exits = [];
-    private BenchCluster? _cluster;
+    private ICluster? _cluster;
 
     /// <summary>Whether the cluster has started, and no exit of it has been recorded.</summary>
     private bool _isWatched;
@@ -30,7 +31,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
 
     /// <summary>Returns a cluster that has acknowledged a write.</summary>
     /// <exception cref="ClusterException">None can be started.</exception>
-    public async Task<ICluster> OpenAsync(CancellationToken stop) => _cluster?.Cluster is { } open && IsUp(open)
+    public async Task<ICluster> OpenAsync(CancellationToken stop) => _cluster is { } open && IsUp(open)
         ? open
         : await new Deadline($"the set-up of {subject.Node}", Deadline.StepLimit).RunAsync(SetUpAsync, stop);
 
@@ -104,7 +105,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
     private static bool IsUp(ICluster cluster) => cluster.Nodes.All(node => node.State == NodeState.Running);
 
     private static async Task<List<Reply>> SendToAsync(
-        ICluster cluster, ClusterSteering? steering, RequestSequence sequence, string space, CancellationToken stop)
+        ICluster cluster, ScriptedCluster? steering, RequestSequence sequence, string space, CancellationToken stop)
     {
         await using var sender = new RequestSender(cluster.Nodes[^1], TimeProvider.System)
         {
@@ -125,33 +126,33 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
                 Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
             NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
         };
-        _cluster = await BenchCluster.StartAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
+        _cluster = await BenchCluster.StartNodesAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
         _isWatched = true;
-        var steering = await SteerAsync(_cluster.Cluster, stop);
+        var steering = await SteerAsync(_cluster, stop);
 
         // The Raft envelope needs a single group.
-        var isLone = _cluster.Cluster is { Nodes.Count: 1, Groups: 1 };
+        var isLone = _cluster is { Nodes.Count: 1, Groups: 1 };
         IEnumerable<string> steps =
             isLone ? RolloutAction.InOrder : [RolloutAction.Bootstrap, RolloutAction.EnableStorageEnvelope];
-        await _cluster.RollOutAsync(settings.Unencrypted ? [] : steps, stop);
+        await steering.RollOutAsync(settings.Unencrypted ? [] : steps, stop);
         if (!isLone)
             await (settings.Unencrypted ? steering.ReplicateAsync(stop) : steering.SettleAsync(stop));
-        foreach (var node in _cluster.Cluster.Nodes)
+        foreach (var node in _cluster.Nodes)
             await AwaitWriteAsync(node.Redis, stop);
-        return _cluster.Cluster;
+        return _cluster;
     }
 
     private void RecordExit()
     {
-        if (!_isWatched || ExitWatcher.FindExit(_cluster?.Cluster.Nodes ?? []) is not { } exit)
+        if (!_isWatched || ExitWatcher.FindExit(_cluster?.Nodes ?? []) is not { } exit)
             return;
         _exits.Add(exit);
         _isWatched = false;
     }
 
-    private async Task<ClusterSteering> SteerAsync(ICluster cluster, CancellationToken stop)
+    private async Task<ScriptedCluster> SteerAsync(ICluster cluster, CancellationToken stop)
     {
-        var steering = new ClusterSteering(cluster);
+        var steering = new ScriptedCluster(cluster);
         foreach (var group in Enumerable.Range(1, cluster.Groups))
             await steering.LeadAsync(cluster.Nodes[Route.FindLeader(group)], group, stop);
         return steering;

@@ -5,11 +5,13 @@ using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Scripts;
 using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Sets up clusters for lifecycle tests: sequences of admin calls, restarts and damage.</summary>
+/// <summary>Sets up clusters for lives: sequences of admin calls, restarts and damage.</summary>
 internal static class LifeSession
 {
     private const int MaxLanes = 8;
@@ -19,16 +21,17 @@ internal static class LifeSession
     /// </summary>
     private const int MaxContainerLanes = 3;
 
-    public static LifeRunner CreateRunner(RunSubject build, PlanSettings settings, string folder) => new(
-        (nodes, groups, stop) => BenchCluster.CreateAsync(
-            build,
-            nodes,
-            // Lives wrap and unwrap their keys with the KEK files.
-            LifeRunner.Tune(settings.Tuning with { KekService = null }, groups),
-            settings.Defect,
-            Path.Combine(folder, $"{nodes}-{groups}"),
-            stop),
-        TimeProvider.System);
+    /// <param name="client">A client that already knows the build's gRPC methods.</param>
+    public static LifeRunner CreateRunner(
+        RunSubject build, PlanSettings settings, string folder, ReflectiveClient? client = null) =>
+        new((nodes, tuning, place, stop) =>
+            BenchCluster.CreateAsync(build, nodes, tuning, settings.Defect, place, stop))
+        {
+            Build = build.Node,
+            Tuning = settings.Tuning,
+            Folder = folder,
+            Client = client ?? new(),
+        };
 
     /// <summary>
     /// Whether other clusters may start while the lives run. That needs their overtime, or they would cover less, and
@@ -38,8 +41,9 @@ internal static class LifeSession
         request.HasMinimum && request.Node.Driver != RunSubject.DockerDriver;
 
     public static async Task<TwinReport> RunAsync(
-        TwinRequest request, TwinReport empty, StoredAnswers? stored, Action<string> print, CancellationToken stop)
+        TwinRequest request, string folder, StoredAnswers? stored, Action<string> print, CancellationToken stop)
     {
+        var empty = request.BeginReport();
         if (request.Settings.Unencrypted)
             return empty with { NotCompared = [$"{LifeChange.Protocol}: they need the encryption flags"] };
         using var disks = TemporaryFolder.Create("lives");
@@ -50,11 +54,14 @@ internal static class LifeSession
             stored)).ToList();
         var open = request.Known.Where(issue => issue.IsExpectedOf(request.Node));
         var bugs = new LifeBugs([.. open], request.Catalogue.Fixed) { Gone = [.. request.Proved] };
+        using var log = new LifeLog(folder, empty, bugs, request.Approved);
         var comparison = new LifeComparison(lanes, bugs, TimeProvider.System)
         {
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
-            NeedsFirstTier = request.Duration >= TwinRequest.MinFullDuration,
+            MayOverrun = request.Duration >= TwinRequest.MinFullDuration,
+            Guards = [.. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly)],
+            Log = log,
             Approved = request.Approved,
             Progress = print,
             Proven = request.Proven,

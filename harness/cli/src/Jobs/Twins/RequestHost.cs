@@ -2,9 +2,11 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
@@ -34,6 +36,9 @@ internal sealed class RequestHost : IAsyncDisposable
         _admin = new AdminTwin(build, settings, Path.Combine(folder, "admin"));
     }
 
+    /// <summary>The life that the last admin row has extended, and the outcome of its last step.</summary>
+    public (Life? Life, LifeOutcome? Outcome) LastStep => (_admin.Life, _admin.Outcome);
+
     /// <exception cref="ClusterException">The cluster does not start.</exception>
     public async Task<RowReply> SendAsync(RequestRow row, string space, CancellationToken stop)
     {
@@ -41,6 +46,7 @@ internal sealed class RequestHost : IAsyncDisposable
         if (row.Protocol != RequestTable.Admin)
         {
             _sender ??= await ConnectAsync(stop);
+            _admin.MarkWritten();
             return _sender is null
                 ? new(row, [[Reply.CreateLost(request, "every node is down")]])
                 : await _sender.SendAsync(row, space, stop);
@@ -63,12 +69,12 @@ internal sealed class RequestHost : IAsyncDisposable
     {
         for (var waited = TimeSpan.Zero; waits && Find() is null && waited < ExitTimeout; waited += Poll)
             await Task.Delay(Poll, TimeProvider.System, stop);
-        if (Find() is not { } exit)
+        if (Find() is not { LastExit: { } exit } ended)
             return null;
         var panic = exit.Output.FirstOrDefault(line => line.StartsWith("panic:", StringComparison.Ordinal));
-        return $"exit code {exit.ExitCode}: {panic ?? exit.LastLine}";
+        return $"{ended.Id}, exit code {exit.ExitCode}: {panic ?? exit.LastLine}";
 
-        NodeExit? Find() => _nodes.FirstOrDefault(node => node.State != NodeState.Running)?.LastExit;
+        INode? Find() => _nodes.FirstOrDefault(node => node.State != NodeState.Running && node.LastExit is not null);
     }
 
     /// <summary>Closes the connections, so that the next row meets no open transaction or subscription.</summary>
@@ -96,6 +102,6 @@ internal sealed class RequestHost : IAsyncDisposable
         for (var group = 2; group <= cluster.Groups; group++)
             await new ClusterControl(cluster, TimeProvider.System).ForGroup(group).FindLeaderAsync(LeaderTimeout, stop);
         _nodes = cluster.Nodes;
-        return new(_nodes[^1], TimeProvider.System) { CatchUp = new ClusterSteering(cluster).ReplicateAsync };
+        return new(_nodes[^1], TimeProvider.System) { CatchUp = new ScriptedCluster(cluster).ReplicateAsync };
     }
 }

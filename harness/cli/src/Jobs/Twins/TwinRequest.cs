@@ -19,6 +19,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// </summary>
     public static readonly TimeSpan MinFullDuration = TimeSpan.FromMinutes(2);
 
+    /// <summary>The requests to send. Without any, only lives run, which need no base build.</summary>
     public required IReadOnlyList<RequestTable> Tables { get; init; }
 
     /// <summary>The rows that users' files have added to the tables.</summary>
@@ -69,16 +70,13 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The bugs whose fixes are being verified. Their lifecycle test outcomes may change.</summary>
     public IReadOnlyList<KnownIssue> Proved { get; init; } = [];
 
-    /// <summary>Whether only node lifecycle tests run, which need no base build.</summary>
-    public bool IsLivesOnly { get; init; }
-
     /// <summary>The time budget for node lifecycle tests, in addition to that of the requests; zero for none.</summary>
-    public TimeSpan LivesDuration => IsLivesOnly ? Duration
+    public TimeSpan LivesDuration => Tables is [] ? Duration
         : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
         : TimeSpan.Zero;
 
     /// <summary>The time of lives and requests together. Sending all requests takes their overtime too.</summary>
-    public TimeSpan ExpectedDuration => IsLivesOnly
+    public TimeSpan ExpectedDuration => Tables is []
         ? Duration
         : LivesDuration + Duration + (SendsAll ? TwinComparison.MaxOvertime : TimeSpan.Zero);
 
@@ -110,7 +108,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     public PlanSettings BaselineSettings =>
         Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
 
-    public TwinReport BeginReport() => Base is null && !IsLivesOnly
+    public TwinReport BeginReport() => Base is null && Tables is not []
         ? new(TwinReport.Clear, "encrypted", Seed)
         : new(Names.Base, Names.Node, Seed)
         {

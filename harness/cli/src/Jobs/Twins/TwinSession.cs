@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -12,7 +13,8 @@ using Elastickv.Jepsen.Workloads.Twins;
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
 /// <summary>Starts the clusters of both sides, compares their answers, and prints and stores the report.</summary>
-internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, string disks, TextWriter output)
+internal sealed class TwinSession(
+    TwinRequest request, DifferenceJudge judge, string disks, string folder, TextWriter output)
 {
     private const int MinDerived = 5000;
 
@@ -23,12 +25,13 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         TwinRequest request, string folder, TextWriter output, CancellationToken stop)
     {
         var report = request.BeginReport();
-        var subject = request.IsLivesOnly
+        var subject = request.Tables is []
             ? "Running the lives of an encrypted node"
             : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
         await output.WriteLineAsync($"{subject} for about "
             + $"{(int)request.ExpectedDuration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, "
             + $"seed {request.Seed}");
+        LifeLog.Clear(folder);
         TableReader.AddExtendedSections(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
@@ -43,7 +46,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Warn = line => (request.Warnings ?? output).WriteLine(ErrorLine.Of($"Warning: {line}")),
             AskRedis = redis.SendAsync,
         };
-        var session = new TwinSession(request, judge, disks.Path, output);
+        var session = new TwinSession(request, judge, disks.Path, folder, output);
         report = await ShortageWatch.GuardAsync(end => session.CompareAsync(report, end), stop);
         if (redis.Problem is { } problem && request.Base is not null)
             report = report with { Notes = report.Notes.Add(problem) };
@@ -77,8 +80,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     {
         var file = TwinSetup.GetResponseCachePath(request);
         var stored = file is null ? null : StoredAnswers.Read(file);
-        var report = request.IsLivesOnly
-            ? await LifeSession.RunAsync(request, empty, stored, Print, stop)
+        var report = request.Tables is []
+            ? await RunLivesAsync(stored, stop)
             : await CompareAnswersAsync(empty, stored, stop);
         if (stored?.TryWrite(file!) == false)
             Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
@@ -97,13 +100,13 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         await using var candidate =
             new RoutedTwin(request.Node, TwinSetup.AdmitClients(request.Settings), Path.Combine(disks, "b"));
         var opening = Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
-        if (await ExplainFailedSetupAsync(opening, empty, stored, stop) is { } failed)
+        if (await ExplainFailedSetupAsync(opening, stored, stop) is { } failed)
             return failed;
         var clusters = await opening;
         var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
             .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
         var pair = new TwinPair(baseline, candidate, time) { Stored = stored };
-        var (lives, admin) = (empty, Task.FromResult(empty));
+        var admin = Task.FromResult(empty);
         var comparison = new TwinComparison(pair, [.. byLack[false]], time)
         {
             Avoided = request.Settings.Avoid
@@ -119,23 +122,19 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Judge = judge,
             Added = _added,
             Progress = Print,
-            AfterCore = async () =>
-            {
-                var isBeside = LifeSession.LeavesRoom(request);
-                if (isBeside)
-                    admin = CompareAdminAsync(empty, stored, request.LivesDuration + request.Duration, stop);
-                if (request.LivesDuration > TimeSpan.Zero)
-                    lives = await LifeSession.RunAsync(request, empty, stored, Print, stop);
-                if (!isBeside)
-                    admin = CompareAdminAsync(empty, stored, request.Duration, stop);
-            },
         };
+        var sendRest = await comparison.BeginAsync(empty, request.Duration, stop);
+        var isBeside = LifeSession.LeavesRoom(request);
+        if (isBeside)
+            admin = CompareAdminAsync(empty, stored, request.LivesDuration + request.Duration, stop);
+        var lives = request.LivesDuration > TimeSpan.Zero ? RunLivesAsync(stored, stop) : Task.FromResult(empty);
+        await ((Task)lives).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!isBeside && lives.IsCompletedSuccessfully)
+            admin = CompareAdminAsync(empty, stored, request.Duration, stop);
 
         // Even after a failure, the admin comparison must remove its clusters.
-        var data = comparison.RunAsync(empty, request.Duration, stop);
-        await ((Task)data).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var parts = await Task.WhenAll(data, admin);
-        return parts[0].Merge(parts[1]).Merge(lives).Merge(empty with
+        var parts = await Task.WhenAll(lives.IsCompletedSuccessfully ? sendRest() : lives, admin, lives);
+        return parts.Aggregate((all, part) => all.Merge(part)).Merge(empty with
         {
             NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
             Notes = [.. _added.Describe()],
@@ -146,17 +145,19 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     /// If a cluster cannot be started or encrypted, runs the lives to find the step that broke. Returns their report
     /// if they prove a failure, and otherwise null.
     /// </summary>
-    private async Task<TwinReport?> ExplainFailedSetupAsync(
-        Task opening, TwinReport empty, StoredAnswers? stored, CancellationToken stop)
+    private async Task<TwinReport?> ExplainFailedSetupAsync(Task opening, StoredAnswers? stored, CancellationToken stop)
     {
         await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (opening.Exception?.InnerException is not ClusterException failure || request.LivesDuration == TimeSpan.Zero)
             return null;
-        var lives = await LifeSession.RunAsync(request, empty, stored, Print, stop);
+        var lives = await RunLivesAsync(stored, stop);
         return lives.Differences.Any(lives.Fails)
             ? lives with { Doubts = lives.Doubts.Add(ErrorLine.Of(failure.Message)) }
             : null;
     }
+
+    private Task<TwinReport> RunLivesAsync(StoredAnswers? stored, CancellationToken stop) =>
+        LifeSession.RunAsync(request, folder, stored, Print, stop);
 
     private async Task<TwinReport> CompareAdminAsync(
         TwinReport empty, StoredAnswers? stored, TimeSpan duration, CancellationToken stop)

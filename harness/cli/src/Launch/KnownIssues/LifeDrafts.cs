@@ -43,7 +43,8 @@ internal static class LifeDrafts
             throw new FormatException($"the violation {violation} is unknown: run the lives again");
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{life}\n{violation}")));
         var steps = life.ListPrefixes().Select(one =>
-            one.Step.Name.Replace("+", "[+]", StringComparison.Ordinal) + (one.From is null ? "" : " <[^>]*>"));
+            one.Step.Name.Replace("+", "[+]", StringComparison.Ordinal).Replace(".", "[.]", StringComparison.Ordinal)
+            + (one.From is null ? "" : " <[^>]*>"));
         return new()
         {
             ["id"] = $"{LifeViolations.Split(violation).Kind}-{hash[..IdDigits]}",

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Proto;
 
-namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>Tells whether a node whose process lives has stopped applying the log of one of its Raft groups.</summary>
 /// <param name="askStatus">Returns the node's status in a group, counted from 0.</param>

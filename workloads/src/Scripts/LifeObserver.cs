@@ -1,24 +1,30 @@
-using Elastickv.Jepsen.Checker.Causes;
-using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using System.Collections.Immutable;
+using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 using Google.Protobuf;
 
-namespace Elastickv.Jepsen.Workloads.Lives;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
-/// <summary>Builds a test step's outcome from the tested node's replies and disk.</summary>
-internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
+/// <summary>Builds a step's outcome from the subject's replies and disk.</summary>
+internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
 {
+    private const int KeptLogLines = 400, FirstSignalCode = 128;
+
     private readonly LifeOutcome _outcome = step.Outcome;
     private readonly LifeAudit _audit = step.State.Audit;
 
-    public async Task<LifeOutcome> ObserveAsync()
+    public async Task<LifeOutcome> ObserveAsync(TrialKind kind)
     {
         var subject = step.Subject;
-        if (subject.IsRunning)
+        if (subject is { IsRunning: true, IsMember: true })
         {
             await QueryAsync();
             DescribeSidecar();
@@ -35,35 +41,70 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
             }
         }
 
+        if (step.State.HasEditedRows && step.CanServe)
+            await new LifeClient(step).ReadEditedRowsAsync();
         foreach (var node in step.Nodes.Where(node => node.IsRunning || node.HasFailed))
             _outcome.Add(node == subject ? LifeOutcome.Status : LifeOutcome.Peer, DescribeStatus(node));
-        _outcome.HasCrashed = _outcome.Exit is not null && subject.Exit is { } exit && ReadError(exit).IsCrash;
-        _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, string.Join('\n', subject.Exit?.Output ?? [])));
-        if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0)
-            await AddLogsAsync();
+        _outcome.Errors = [.. step.Nodes.Select(node => node.Exit).OfType<NodeExit>().Select(ExitWatcher.ReadError)];
+        _outcome.Nodes = [.. step.Nodes.Zip(step.State.Images, DescribeNode)];
+        if (_outcome.Exit is not null && subject.Exit is { } exit)
+        {
+            _outcome.HasCrashed = ExitWatcher.ReadError(exit).IsCrash || exit.ExitCode > FirstSignalCode;
+            _outcome.Add(LifeOutcome.Leftovers, step.Life is { IsPair: false, Step.ComparesLeftovers: true }
+                ? ListLeftovers().Append($"exit code {exit.ExitCode}")
+                : []);
+        }
+
+        var output = string.Join('\n', subject.Exit?.Output ?? []);
+        _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, output, _outcome.Evidence.AddFailure));
+        if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0 || kind != TrialKind.First)
+            await KeepEvidenceAsync();
         return _outcome;
     }
 
-    private async Task AddLogsAsync()
+    private static NodeKeys DescribeNode(ScriptedNode node, DiskImage image) =>
+        DecodedDisk.ReadSidecar(image) is { } own
+            ? new(
+                node.Id, node.IsRunning, own.ActiveStorage, own.ActiveRaft, own.StorageEnvelopeActive,
+                own.RaftCutover != 0, own.Keys.ToImmutableSortedDictionary(key => key.Key, key => (uint)key.Value.LocalEpoch))
+            : new(node.Id, node.IsRunning, 0, 0, false, false, ImmutableSortedDictionary<uint, uint>.Empty);
+
+    /// <summary>
+    /// Guards back each other up, so a broken one may only change what a refused start leaves behind.
+    /// </summary>
+    private IEnumerable<string> ListLeftovers() => disk.Image.Files.Where(file => Places.Of(file.Path) == Place.Sidecar)
+        .Select(file => $"the file {file.Path}")
+        .Concat(disk.Sidecar is not { } own
+            ? []
+            : own.Keys.Select(key => $"key {key.Key}: epoch {key.Value.LocalEpoch}")
+            .Append($"active: key {own.ActiveStorage} and key {own.ActiveRaft}")
+            .Append($"cutovers: storage {own.StorageEnvelopeActive}, raft {own.RaftCutover != 0}"));
+
+    private async Task KeepEvidenceAsync()
     {
-        foreach (var node in step.Nodes.Where(node => node.IsInUse))
+        List<DiskFile> files = [DiskFile.Of("kek", step.State.Keys.Kek.ToArray())];
+        foreach (var (node, image) in step.Nodes.Zip(step.State.Images).Where(one => one.First.IsInUse))
         {
+            var log = await node.Node.ReadLogTailAsync(KeptLogLines, step.Stop);
+            files.Add(
+                DiskFile.Of($"{node.Node.Id}/node.log", Encoding.UTF8.GetBytes(string.Join('\n', log.Append("")))));
+            files.AddRange(image.Files.Select(file => file with { Path = $"{node.Node.Id}/{file.Path}" }));
+
             // The log of a node that has exited ends with a stack trace.
-            _outcome.Evidence.AddLog(node.Id, node.Exit is { } exit
-                ? [ReadError(exit).Text]
-                : await node.Node.ReadLogTailAsync(LifeEvidence.LogLines, step.Stop));
+            _outcome.Evidence.AddLog(
+                node.Id,
+                node.Exit is { } exit ? [ExitWatcher.ReadError(exit).Text] : log.TakeLast(LifeEvidence.LogLines));
         }
+
+        _outcome.Files = [.. files];
     }
 
-    private static string DescribeStatus(LifeNode node) => node switch
+    private static string DescribeStatus(ScriptedNode node) => node switch
     {
-        { Exit: { } exit } => LifeOutcome.Exits + ReadError(exit).Signature,
+        { Exit: { } exit } => LifeOutcome.Exits + ExitWatcher.ReadError(exit).Signature,
         { IsHalted: true } => $"{LifeOutcome.Exits}its Raft engine stopped, but the process had to be killed",
         _ => LifeOutcome.Runs,
     };
-
-    private static NodeError ReadError(NodeExit exit) =>
-        NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "");
 
     private static string? NameKeyChange(byte[] payload) =>
         EncryptionEntry.Parse(payload) is { Kind: not EncryptionEntryKind.Registration } entry
@@ -110,7 +151,7 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
 
     private async Task AddAsync<T>(string name, Task<T> call, Func<T, string[]> describe)
     {
-        var answer = await LifeContext.AnswerAsync(call);
+        var answer = await StepContext.AnswerAsync(call);
         if (answer == LifeOutcome.Accepted)
             _outcome.Add(LifeOutcome.Report, describe(await call).Select(fact => $"{name}: {fact}"));
         else

@@ -8,10 +8,10 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Proto;
 
-namespace Elastickv.Jepsen.Workloads.Lives;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
-/// <summary>A node in a lifecycle test, with its clients and process state.</summary>
-internal sealed class LifeNode(INode node, TimeProvider time)
+/// <summary>A node of a scripted test, with its clients and process state.</summary>
+internal sealed class ScriptedNode(INode node)
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), HeadStart = TimeSpan.FromSeconds(3);
 
@@ -19,7 +19,7 @@ internal sealed class LifeNode(INode node, TimeProvider time)
     private static readonly SemaphoreSlim Starting = new(Environment.ProcessorCount);
 
     private bool _hasAnswered;
-    private StartChange _flags = new();
+    private StartChange? _flags = new();
 
     public INode Node => node;
 
@@ -29,11 +29,20 @@ internal sealed class LifeNode(INode node, TimeProvider time)
 
     public NodePeer Addresses => node.Peers.First(peer => peer.Id == node.Id);
 
-    public ImmutableArray<GrpcClient> Ports { get; } = [.. node.GroupAdmins.Select(port => new GrpcClient(port, time))];
+    public ImmutableArray<GrpcClient> Ports { get; } = [.. node.GroupAdmins.Select(port => new GrpcClient(port))];
 
     public RaftAdmin Raft => new(Ports[0]);
 
     public EncryptionAdmin Encryption => new(Ports[0]);
+
+    /// <summary>The sidecar's path on this machine; null in a container.</summary>
+    public string? LocalSidecar => ((IWritableDisk)node).LocalSidecar;
+
+    /// <summary>Whether the leader knows it under its present id.</summary>
+    public bool IsMember { get; set; } = true;
+
+    /// <summary>Whether a table has killed it, or has had its start refused.</summary>
+    public bool IsDown { get; set; }
 
     /// <summary>
     /// Whether the node's folder belongs to the current test and has not been copied since the node stopped.
@@ -56,7 +65,9 @@ internal sealed class LifeNode(INode node, TimeProvider time)
     /// <param name="precedesLeader">
     /// Whether to wait only briefly, since it may need its leader to open its ports.
     /// </param>
-    public async Task StartAsync(DiskImage image, StartChange change, bool precedesLeader, CancellationToken stop)
+    /// <param name="restored">Is called once the files are in place.</param>
+    public async Task StartAsync(
+        DiskImage image, StartChange change, bool precedesLeader, CancellationToken stop, Action? restored = null)
     {
         await Starting.WaitAsync(stop);
         try
@@ -66,8 +77,9 @@ internal sealed class LifeNode(INode node, TimeProvider time)
             // With Docker, changing the flags creates a new container.
             if (change != _flags)
                 await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
+            restored?.Invoke();
             await node.StartAsync(precedesLeader ? HeadStart : StartTimeout, stop);
-            (Id, IsInUse) = (change.Id ?? node.Id, true);
+            (Id, IsInUse, IsDown) = (change.Id ?? node.Id, true, false);
         }
         finally
         {
@@ -75,11 +87,18 @@ internal sealed class LifeNode(INode node, TimeProvider time)
         }
     }
 
+    /// <summary>Changes the flags of the next start, but keeps the join flags and the KEKs of earlier ones.</summary>
+    public Task AmendStartAsync(StartChange change, CancellationToken stop)
+    {
+        _flags = null;
+        return node.ChangeStartAsync(change, stop);
+    }
+
     /// <summary>Kills the node's process and clears its tracked state.</summary>
     public async Task ResetAsync(CancellationToken stop)
     {
         await node.KillAsync(stop);
-        (IsInUse, IsHalted, Serves, _hasAnswered, Exit) = (false, false, false, false, null);
+        (IsInUse, IsHalted, Serves, _hasAnswered, Exit, IsMember) = (false, false, false, false, null, true);
     }
 
     /// <summary>Returns the Raft status of a group, counted from 0, or null if the node does not answer.</summary>
@@ -106,14 +125,24 @@ internal sealed class LifeNode(INode node, TimeProvider time)
     public async Task<ImmutableArray<RespReply>> SendAsync(
         IReadOnlyList<RespCommand> commands, TimeSpan timeout, CancellationToken stop)
     {
-        await using var client = new RespClient(node.Redis, time);
+        await using var client = new RespClient(node.Redis, TimeProvider.System);
         var exchange = await client.ExchangeAsync(commands, timeout, stop);
         stop.ThrowIfCancellationRequested();
         return exchange is RespExchange.Answered answered ? answered.Replies : [];
     }
 
-    public async Task<Sidecar?> ReadSidecarAsync(CancellationToken stop) =>
-        SidecarContent.Parse(await node.ReadSidecarAsync(stop));
+    /// <summary>Returns null if the sidecar is missing, invalid or no regular file.</summary>
+    public async Task<Sidecar?> ReadSidecarAsync(CancellationToken stop)
+    {
+        try
+        {
+            return SidecarContent.Parse(await node.ReadSidecarAsync(stop));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException && LocalSidecar is not null)
+        {
+            return null;
+        }
+    }
 
     private NodeExit? FindOwnExit() => node.LastExit is { Requested: false } exit ? exit : null;
 }

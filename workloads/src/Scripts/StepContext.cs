@@ -1,19 +1,25 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
-using Elastickv.Proto;
+using Elastickv.Jepsen.Workloads.Lives;
 
-namespace Elastickv.Jepsen.Workloads.Lives;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>
-/// Holds the nodes, state and outcome of the current lifecycle test step, and provides waits with timeouts.
+/// Holds the cluster, state and outcome of the current step, and provides waits with timeouts.
 /// </summary>
-internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nodes, TimeProvider time)
+internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
 {
     public const string NoAnswer = "no answer";
 
     private const int MaxPauseMilliseconds = 60;
+
+    /// <summary>
+    /// Longer than the slowest timer that can end a node: elastickv registers its epoch every second.
+    /// </summary>
+    public static readonly TimeSpan TimerPeriod = TimeSpan.FromSeconds(1.5);
 
     private static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(1), ExitTimeout = TimeSpan.FromSeconds(10);
 
@@ -26,19 +32,26 @@ internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nod
 
     public LifeOutcome Outcome { get; } = new();
 
-    public ICluster Cluster => cluster;
+    /// <summary>The reply to the row of a table; null if none came in time.</summary>
+    public JsonNode? Reply { get; set; }
 
-    public ImmutableArray<LifeNode> Nodes => nodes;
+    public ScriptedCluster Scripted => cluster;
+
+    public TableSteps Table => table;
+
+    public ICluster Cluster => cluster.Cluster;
+
+    public ImmutableArray<ScriptedNode> Nodes => cluster.Nodes;
 
     public Life Life => State.Life!;
 
     /// <summary>The node that faults strike and whose disk is audited.</summary>
-    public LifeNode Subject => nodes[^1];
+    public ScriptedNode Subject => Nodes[^1];
 
-    public LifeNode Leader { get; set; } = nodes[0];
+    public ScriptedNode Leader => cluster.Leader;
 
     /// <summary>Whether the first node runs and no node has failed.</summary>
-    public bool CanServe => nodes[0].IsRunning && !nodes.Any(node => node.HasFailed);
+    public bool CanServe => Nodes[0].IsRunning && !Nodes.Any(node => node.HasFailed);
 
     /// <summary>Formats a gRPC error without addresses, ids and log positions.</summary>
     public static string Describe(GrpcException error) => error.Status switch
@@ -62,16 +75,17 @@ internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nod
         }
     }
 
-    public Task SleepAsync(int milliseconds) => Task.Delay(TimeSpan.FromMilliseconds(milliseconds), time, Stop);
+    public Task SleepAsync(int milliseconds) =>
+        Task.Delay(TimeSpan.FromMilliseconds(milliseconds), TimeProvider.System, Stop);
 
     /// <summary>Polls until nothing is pending or a node has failed. A time-out is recorded in the outcome.</summary>
     /// <param name="findPending">Returns what has not happened yet, or null.</param>
     public async Task WaitAsync(Func<Task<string?>> findPending)
     {
-        var (began, timeout) = (time.GetTimestamp(), Timeout);
+        var (began, timeout) = (TimeProvider.System.GetTimestamp(), Timeout);
         for (var pause = 4; CanServe && await findPending() is { } pending; pause += pause / 2)
         {
-            if (time.GetElapsedTime(began) > timeout)
+            if (TimeProvider.System.GetElapsedTime(began) > timeout)
             {
                 Outcome.Add(LifeOutcome.Stuck, Outcome[LifeOutcome.Stuck].Count == 0 ? [pending] : []);
                 return;
@@ -88,63 +102,37 @@ internal sealed class LifeContext(ICluster cluster, ImmutableArray<LifeNode> nod
         await WaitAsync(FindLagAsync);
         if (!awaitsRegistration || State.Audit.Phases.Length < 2)
             return;
-        await WaitAsync(FindUnregisteredAsync);
+        var encrypting = Nodes.Where(node => node != Subject || State.Flags.Without.IsEmpty);
+        await WaitAsync(() => cluster.FindUnregisteredAsync(encrypting, Timeout, Stop));
         await WaitAsync(FindLagAsync);
+
+        Task<string?> FindLagAsync() => cluster.FindLagAsync(Timeout, Stop);
     }
+
+    /// <summary>Waits for this long, or until a node has failed.</summary>
+    public Task RunOutTimersAsync(TimeSpan duration) => Repeat.UntilAsync(
+        async _ => await cluster.FindLagAsync(Timeout, Stop) is var _ && !CanServe,
+        TimeSpan.FromMilliseconds(2 * MaxPauseMilliseconds),
+        duration,
+        TimeProvider.System,
+        Stop);
+
+    /// <summary>Records that the step cannot be taken with this build or driver.</summary>
+    public void Lack(string what) => Outcome.Add(LifeOutcome.Answer, LifeOutcome.Unimplemented).Lacks = what;
 
     /// <summary>
     /// Waits for halted nodes to exit. Kills the healthy nodes first, since their open streams block the exit (U-50).
     /// </summary>
     public async Task EndFailedAsync()
     {
-        if (!nodes.Any(node => node.HasFailed))
+        if (!Nodes.Any(node => node.HasFailed))
             return;
-        foreach (var node in nodes.Where(node => !node.HasFailed))
+        foreach (var node in Nodes.Where(node => !node.HasFailed))
             await node.Node.KillAsync(Stop);
         var pause = TimeSpan.FromMilliseconds(20);
-        await Repeat.UntilAsync(_ => Task.FromResult(!nodes.Any(one => one.IsRunning)), pause, ExitTimeout, time, Stop);
-        foreach (var node in nodes)
+        await Repeat.UntilAsync(
+            _ => Task.FromResult(!Nodes.Any(one => one.IsRunning)), pause, ExitTimeout, TimeProvider.System, Stop);
+        foreach (var node in Nodes)
             await node.Node.KillAsync(Stop);
-    }
-
-    private async Task<string?> FindLagAsync()
-    {
-        var running = nodes.Where(node => node.IsRunning).ToList();
-        for (var group = 0; group < cluster.Groups; group++)
-        {
-            var all = await Task.WhenAll(running.Select(node => node.FindStatusAsync(group, Timeout, Stop)));
-            var at = Array.FindIndex(all, status => status?.State == RaftAdminState.Leader);
-            if (at < 0)
-                return "no node leads";
-            Leader = running[at];
-            if (!all.All(status => status?.LeaderId.Length > 0 && status.AppliedIndex >= all[at]!.LastLogIndex))
-                return "the node does not catch up";
-        }
-
-        var answers = await Task.WhenAll(running.Select(node => node.PingAsync(Timeout, Stop)));
-        return answers.Contains(false) ? "the Redis port does not answer" : null;
-    }
-
-    private async Task<string?> FindUnregisteredAsync()
-    {
-        foreach (var node in nodes.Where(node => node.IsRunning && (node != Subject || State.Flags.Without.IsEmpty)))
-        {
-            if (await node.ReadSidecarAsync(Stop) is not { } own)
-                continue;
-            var asking = Leader.Encryption.ResyncSidecarAsync(node.FullId, Timeout, Stop);
-
-            // A leader that cannot report its registry leaves nothing to wait for.
-            if (await AnswerAsync(asking) != LifeOutcome.Accepted)
-                return null;
-            var known = (await asking).WriterRegistryForCaller;
-            if ((own.StorageEnvelopeActive && Lacks(own.ActiveStorage))
-                || (own.RaftCutover != 0 && Lacks(own.ActiveRaft)))
-                return $"{node.Id} does not register";
-
-            bool Lacks(uint key) =>
-                !known.TryGetValue(key, out var epoch) || epoch < own.Keys.GetValueOrDefault(key)?.LocalEpoch;
-        }
-
-        return null;
     }
 }

@@ -1,10 +1,22 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Rollouts;
+using Elastickv.Jepsen.Workloads.Lives;
 
-namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
-/// <summary>Places leaders and waits for replication, so that replies do not depend on timing.</summary>
-internal sealed class ClusterSteering(ICluster cluster)
+/// <summary>
+/// The cluster of a scripted test. It starts nodes, places leaders and waits for replication, so that replies do not
+/// depend on timing.
+/// </summary>
+/// <remarks>
+/// There are two rules for settling. <see cref="SettleAsync"/> falls back on a timer if a build reports no registry,
+/// and serves tables. Lives poll <see cref="FindLagAsync"/> and <see cref="FindUnregisteredAsync"/>, and record what is
+/// still pending. Both hold elastickv's timing.
+/// </remarks>
+internal sealed class ScriptedCluster(ICluster cluster)
 {
     /// <summary>How many waits in a row may time out for one group while all nodes run.</summary>
     private const int MaxTimeouts = 8;
@@ -12,6 +24,7 @@ internal sealed class ClusterSteering(ICluster cluster)
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20), CallTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(40), RestTimeout = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StepTimeout = TimeSpan.FromSeconds(20);
 
     private readonly ClusterControl _control = new(cluster, TimeProvider.System);
     private readonly Lock _catching = new();
@@ -19,9 +32,45 @@ internal sealed class ClusterSteering(ICluster cluster)
     private Task _current = Task.CompletedTask;
     private Task? _next;
 
+    public ICluster Cluster => cluster;
+
+    public ImmutableArray<ScriptedNode> Nodes =>
+        field.IsDefault ? field = [.. cluster.Nodes.Select(node => new ScriptedNode(node))] : field;
+
+    public LifeKeys Keys => field ??= new(cluster.Kek, cluster.KeyService is null ? null : cluster.CreateKey);
+
+    /// <summary>The node that led when the cluster last settled.</summary>
+    public ScriptedNode Leader { get => field ?? Nodes[0]; set; }
+
     private IEnumerable<INode> Running => cluster.Nodes.Where(node => node.State == NodeState.Running);
 
-    public Task<IReadOnlyList<Member>> ListMembersAsync(INode node, int group, CancellationToken stop) =>
+    /// <summary>Starts every node.</summary>
+    /// <param name="name">The build, for the error.</param>
+    /// <exception cref="ClusterException">One does not start.</exception>
+    public async Task StartAsync(string name, CancellationToken stop)
+    {
+        await cluster.StartAsync(stop);
+        if (cluster.Nodes.Select(one => one.LastExit).FirstOrDefault(exit => exit is not null) is { } ended)
+            throw new ClusterException($"{name} does not start: {ended.LastLine}");
+    }
+
+    /// <exception cref="ClusterException">A step fails despite its retries.</exception>
+    public async Task RollOutAsync(IEnumerable<string> actions, CancellationToken stop)
+    {
+        var timeline = new Timeline(new RunClock(TimeProvider.System), _ => { });
+        var driver = new RolloutDriver(
+            _control, RolloutCalls.Create(cluster, _control), timeline, new PhaseLog(timeline), TimeProvider.System);
+        foreach (var action in actions)
+        {
+            var isDone = await driver.TakeAsync(action, StepTimeout, () => { }, stop);
+            stop.ThrowIfCancellationRequested();
+            if (!isDone)
+                throw new ClusterException(
+                    $"the rollout step {action} failed: investigate with elastickv-jepsen rollout --faults none.");
+        }
+    }
+
+    private Task<IReadOnlyList<Member>> ListMembersAsync(INode node, int group, CancellationToken stop) =>
         _control.ForGroup(group).GetMembersAsync(node, CallTimeout, stop);
 
     /// <exception cref="ClusterException">The node does not become the leader.</exception>
@@ -117,6 +166,50 @@ internal sealed class ClusterSteering(ICluster cluster)
 
         async Task<bool> IsSettledAsync(INode node) => node.State != NodeState.Running
             || (await new RaftAdmin(node.Admin).StatusAsync(CallTimeout, stop)).State != Proto.RaftAdminState.Shutdown;
+    }
+
+    /// <summary>Says what keeps a running node from serving with the whole log applied; null if nothing does.</summary>
+    public async Task<string?> FindLagAsync(TimeSpan timeout, CancellationToken stop)
+    {
+        var running = Nodes.Where(node => node is { IsRunning: true, IsMember: true }).ToList();
+        for (var group = 0; group < cluster.Groups; group++)
+        {
+            var all = await Task.WhenAll(running.Select(node => node.FindStatusAsync(group, timeout, stop)));
+            var at = Array.FindIndex(all, status => status?.State == Proto.RaftAdminState.Leader);
+            if (at < 0)
+                return "no node leads";
+            Leader = running[at];
+            if (!all.All(status => status?.LeaderId.Length > 0 && status.AppliedIndex >= all[at]!.LastLogIndex))
+                return "the node does not catch up";
+        }
+
+        var answers = await Task.WhenAll(running.Select(node => node.PingAsync(timeout, stop)));
+        return answers.Contains(false) ? "the Redis port does not answer" : null;
+    }
+
+    /// <summary>Names a node that has not registered its epoch under the keys in use; null if there is none.</summary>
+    public async Task<string?> FindUnregisteredAsync(
+        IEnumerable<ScriptedNode> nodes, TimeSpan timeout, CancellationToken stop)
+    {
+        foreach (var node in nodes.Where(node => node.IsRunning))
+        {
+            if (await node.ReadSidecarAsync(stop) is not { } own)
+                continue;
+            var asking = Leader.Encryption.ResyncSidecarAsync(node.FullId, timeout, stop);
+
+            // A leader that cannot report its registry leaves nothing to wait for.
+            if (await StepContext.AnswerAsync(asking) != LifeOutcome.Accepted)
+                return null;
+            var known = (await asking).WriterRegistryForCaller;
+            if ((own.StorageEnvelopeActive && Lacks(own.ActiveStorage))
+                || (own.RaftCutover != 0 && Lacks(own.ActiveRaft)))
+                return $"{node.Id} does not register";
+
+            bool Lacks(uint key) =>
+                !known.TryGetValue(key, out var epoch) || epoch < own.Keys.GetValueOrDefault(key)?.LocalEpoch;
+        }
+
+        return null;
     }
 
     private static Task<bool> WaitAsync(Func<Task<bool>> isDone, TimeSpan timeout, CancellationToken stop)

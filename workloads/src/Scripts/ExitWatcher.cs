@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Workloads.Requests;
 
-namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>Detects node exits caused by requests, and kills a node that has halted or uses too much memory.</summary>
 internal static class ExitWatcher

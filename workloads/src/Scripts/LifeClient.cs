@@ -1,18 +1,19 @@
-using System.Security.Cryptography;
 using System.Text;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Jepsen.Workloads.Tampering;
 using Elastickv.Proto;
 using Google.Protobuf;
 
-namespace Elastickv.Jepsen.Workloads.Lives;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>
-/// The client of a node lifecycle test. It writes two new values per call, and reads back all acknowledged values.
+/// The client of a life. It writes two new values per call, and reads back all acknowledged values.
 /// </summary>
-internal sealed class LifeClient(LifeContext step)
+internal sealed class LifeClient(StepContext step)
 {
     /// <summary>
     /// The key prefixes of RawKV and Redis values, which map to different Raft groups in a two-group cluster.
@@ -80,13 +81,49 @@ internal sealed class LifeClient(LifeContext step)
         }
     }
 
+    /// <summary>
+    /// Reads each of the <see cref="EditedRows"/> by key, and by a forward, a backward and a key scan.
+    /// </summary>
+    public async Task ReadEditedRowsAsync()
+    {
+        // These are the fields reverse and keys_only, which the suite's own contract lacks.
+        (string Name, byte[] Field)[] scans =
+            [("a scan", []), ("a backward scan", [0x28, 1]), ("a key scan", [0x38, 1])];
+        var port = step.Subject.Ports[0];
+        foreach (var (at, name) in EditedRows.Names.Index().TakeWhile(_ => step.Outcome[LifeOutcome.Stuck].Count == 0))
+        {
+            var key = EditedRows.NameKey(at);
+            var get = new RawGetRequest { Key = ByteString.CopyFromUtf8(key) };
+            var call = port.CallAsync("/RawKV/RawGet", get, RawGetResponse.Parser, step.Timeout, step.Stop);
+            await AddAsync("RawGet", call, reply => reply.Value.Length);
+            foreach (var (way, field) in scans)
+            {
+                var range = RawScanAtRequest.Parser.ParseFrom(field);
+                (range.StartKey, range.EndKey) =
+                    (ByteString.CopyFromUtf8(key[..^1]), ByteString.CopyFromUtf8($"{key[..^1]}z"));
+                range.Limit = 9;
+                var scan = port.CallAsync("/RawKV/RawScanAt", range, RawScanAtResponse.Parser, step.Timeout, step.Stop);
+                await AddAsync(way, scan, reply => reply.Kv.Sum(row => row.Key.Length + row.Value.Length));
+            }
+
+            async Task AddAsync<T>(string way, Task<T> read, Func<T, int> measure)
+            {
+                var answer = await StepContext.AnswerAsync(read);
+                var result = answer == LifeOutcome.Accepted ? $"{measure(await read)} bytes" : answer;
+                step.Outcome.Add(LifeOutcome.Reads, $"{way} of the row {name}: {result}");
+                if (answer == StepContext.NoAnswer)
+                    step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
+            }
+        }
+    }
+
     /// <summary>Records whether a follower without a leader answers a read, which it must not.</summary>
     public async Task ReadWithoutQuorumAsync()
     {
         var request = new RawGetRequest { Key = ByteString.CopyFromUtf8($"{Raw}0") };
         var timeout = TimeSpan.FromMilliseconds(2 * RetryMilliseconds);
         var call = step.Subject.Ports[0].CallAsync("/RawKV/RawGet", request, RawGetResponse.Parser, timeout, step.Stop);
-        if (await LifeContext.AnswerAsync(call) == LifeOutcome.Accepted)
+        if (await StepContext.AnswerAsync(call) == LifeOutcome.Accepted)
             step.Outcome.Add(LifeOutcome.Reads, "RawGet succeeds without a leader");
     }
 
@@ -94,7 +131,7 @@ internal sealed class LifeClient(LifeContext step)
 
     private async Task<string> AnswerAsync(string request, Task call)
     {
-        var answer = await LifeContext.AnswerAsync(call);
+        var answer = await StepContext.AnswerAsync(call);
         if (call.Exception?.InnerException is { } error)
             step.Outcome.Evidence.AddFailure(request, error.Message);
         return answer;
@@ -103,16 +140,16 @@ internal sealed class LifeClient(LifeContext step)
     /// <summary>Keeps a Redis error as evidence, and returns its signature. Null stands for no answer.</summary>
     private string Fail(string request, string? error)
     {
-        step.Outcome.Evidence.AddFailure(request, error ?? LifeContext.NoAnswer);
-        return error is null ? LifeContext.NoAnswer : ErrorSignature.Of(error);
+        step.Outcome.Evidence.AddFailure(request, error ?? StepContext.NoAnswer);
+        return error is null ? StepContext.NoAnswer : ErrorSignature.Of(error);
     }
 
     private async Task WriteAsync(string name, string prefix, Func<string, byte[], bool, Task<string>> send)
     {
         var key = $"{prefix}{step.Life.Depth}";
-        var value = Encoding.ASCII.GetBytes(RandomNumberGenerator.GetHexString(ValueLength));
+        var value = Encoding.ASCII.GetBytes(Convert.ToHexString(LifeKeys.Derive(key))[..ValueLength]);
         var answer = await send(key, value, false);
-        for (var tried = 1; tried < Tries && answer is not (LifeOutcome.Accepted or LifeContext.NoAnswer); tried++)
+        for (var tried = 1; tried < Tries && answer is not (LifeOutcome.Accepted or StepContext.NoAnswer); tried++)
         {
             await step.SleepAsync(step.CanServe ? (tried - 1) * RetryMilliseconds : 0);
             answer = await send(key, value, true);
@@ -120,25 +157,21 @@ internal sealed class LifeClient(LifeContext step)
 
         if (answer == LifeOutcome.Accepted)
             step.State = step.State with { Audit = step.State.Audit.Acknowledge(key, value) };
-        else if (answer != LifeContext.NoAnswer)
+        else if (answer != StepContext.NoAnswer)
             step.Outcome.Add(LifeOutcome.Writes, $"{name} fails: {answer}");
         else
             step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
     }
 
-    /// <summary>
-    /// Returns whether a read succeeded, and records any failure. An error is no violation if the test removed the
-    /// decryption key.
-    /// </summary>
+    /// <summary>Returns whether a read succeeded, and records any failure.</summary>
     private bool IsAnswered(string name, string answer)
     {
-        if (answer == LifeContext.NoAnswer)
+        if (answer == StepContext.NoAnswer)
             step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
         else if (answer != LifeOutcome.Accepted)
         {
             step.Outcome.Add(LifeOutcome.Reads, $"{name} fails: {answer}");
-            if (!step.Life.Has("edit retired-key-dropped"))
-                step.Outcome.Add(LifeOutcome.Violations, LifeViolations.Unreadable);
+            step.Outcome.Add(LifeOutcome.Violations, LifeViolations.Unreadable);
         }
 
         return answer == LifeOutcome.Accepted;
@@ -146,7 +179,10 @@ internal sealed class LifeClient(LifeContext step)
 
     private void Check(Canary written, ReadOnlyMemory<byte> read)
     {
-        if (!read.Span.SequenceEqual(written.Value.Span))
-            step.Outcome.Add(LifeOutcome.Violations, read.IsEmpty ? NameLoss(written) : LifeViolations.WrongValue);
+        if (read.Span.SequenceEqual(written.Value.Span))
+            return;
+        step.Outcome.Add(LifeOutcome.Violations, read.IsEmpty ? NameLoss(written) : LifeViolations.WrongValue);
+        step.Outcome.Evidence.AddFailure(
+            $"a read of {written.Key} on {step.Subject.Id}", read.IsEmpty ? "no value" : $"{read.Length} other bytes");
     }
 }

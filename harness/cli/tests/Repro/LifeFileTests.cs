@@ -1,0 +1,40 @@
+using Elastickv.Jepsen.Harness.Tests;
+
+namespace Elastickv.Jepsen.Cli.Tests.Repro;
+
+[TestFixture]
+[Category("Slow")]
+internal sealed class LifeFileTests
+{
+    private const string State = "EncryptionAdmin.GetSidecarState {}";
+    private const string LostSidecar =
+        "START lone\nSTEP bootstrap\nSTEP enable-storage\nSTEP write\nSTEP delete sidecar";
+
+    [TestCase(
+        $$$"""START 1 1|STEP bootstrap|STEP write|STEP restart|{{{State}}} => {"body":{"active_raft_id":2}}""", 0)]
+    [TestCase($$$"""START lone|STEP bootstrap|{{{State}}} => {"body":{"active_raft_id":3}}""", 1)]
+    [TestCase("""START lone|STEP stop|STEP kek size 31|STEP start|STEP repair => {"valid":true}""", 0)]
+    public async Task Steps_and_calls_mix(string rows, int code)
+    {
+        var run = await RunAsync(rows.Replace('|', '\n'));
+
+        Assert.That(run.Code, Is.EqualTo(code), run.Output + run.Error);
+    }
+
+    [TestCase("""{"violations":{"key-on-disk":null}}""", 2)]
+    [TestCase("""{"valid":true}""", 1)]
+    public async Task A_violation_that_no_row_names_leaves_the_result_unknown(string expected, int code)
+    {
+        var run = await RunAsync($"{LostSidecar} => {expected}", "--defect", "lost-sidecar-accepted");
+
+        Assert.That(run.Code, Is.EqualTo(code), run.Output + run.Error);
+    }
+
+    private static async Task<CommandLineRun> RunAsync(string rows, params string[] options)
+    {
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(folder.At("life.txt"), $"protocol admin\n{rows}\n");
+        return await CommandLineRun.OfAsync(
+            ["repro", folder.At("life.txt"), "--node-binary", BuiltPrograms.Node, .. options]);
+    }
+}

@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>
+/// Something that a scripted test does to its cluster. The rows of admin tables and the steps of lives both parse into
+/// these records, and <c>StepInterpreter</c> has one case for each.
+/// </summary>
+/// <remarks>Nodes and groups count from 1. A step that names no node strikes the last one, the subject.</remarks>
+internal abstract record ClusterStep
+{
+    /// <summary>Starts a new cluster of voters in which n1 leads every group.</summary>
+    public sealed record Found(int Nodes, int Groups) : ClusterStep;
+
+    /// <summary>Takes steps of the rollout as a run does, with retries.</summary>
+    public sealed record Rollout(ImmutableArray<string> Actions) : ClusterStep;
+
+    /// <summary>Calls any gRPC method with JSON.</summary>
+    public sealed record Call(string Method, string Json, int Node, int Group) : ClusterStep;
+
+    public sealed record Sleep(TimeSpan Duration) : ClusterStep;
+
+    public sealed record Transfer(int Node, int Group) : ClusterStep;
+
+    /// <summary>Kills one node, and restarts it on its own files unless <c>Change</c> is null.</summary>
+    public sealed record Bounce(int Node, StartChange? Change, bool Wipes) : ClusterStep;
+
+    /// <summary>
+    /// Kills every node, and starts them from the copies of their files. The change is the subject's.
+    /// </summary>
+    public sealed record Restart(StartChange Change) : ClusterStep
+    {
+        public DiskEdit? Edit { get; init; }
+
+        /// <summary>Whether the sidecar's index is first raised to the snapshot's, to get past U-04.</summary>
+        public bool RaisesIndex { get; init; } = true;
+
+        /// <summary>Whether the other nodes stay down.</summary>
+        public bool IsAlone { get; init; }
+
+        public bool AddsGroup { get; init; }
+
+        /// <summary>Whether it has the flags of the start before it.</summary>
+        public bool Retries { get; init; }
+
+        /// <summary>Whether the last damage to the files is first undone.</summary>
+        public bool Repairs { get; init; }
+    }
+
+    /// <summary>Kills every node, so that the next steps change the copies of their files.</summary>
+    public sealed record Stop : ClusterStep;
+
+    /// <summary>Changes the subject's files, whether it runs or not.</summary>
+    public sealed record Damage(DiskEdit Edit) : ClusterStep;
+
+    /// <summary>Does nothing itself. The writes and waits that end each step are all that happens.</summary>
+    public sealed record Idle : ClusterStep;
+
+    public sealed record KillFollower : ClusterStep;
+
+    /// <summary>Promotes the follower, and makes it the leader.</summary>
+    /// <param name="During">The calls that it gets while it is held in its startup rotation.</param>
+    public sealed record Lead(ImmutableArray<KeyCall> During) : ClusterStep;
+
+    /// <summary>Starts the follower anew with an empty disk.</summary>
+    /// <param name="Id">Its new id; null for its first one.</param>
+    /// <param name="ChangesMembers">Whether the leader is told, by removing the old member and adding the new.</param>
+    public sealed record Join(string? Id, bool ChangesMembers = true) : ClusterStep;
+
+    public sealed record Snapshot : ClusterStep;
+
+    public sealed record Rewrite : ClusterStep;
+
+    /// <summary>Writes more rows than one batch of a rewrite holds.</summary>
+    public sealed record Fill : ClusterStep;
+
+    /// <summary>Sends the last accepted bootstrap or rotation again.</summary>
+    public sealed record Repeat : ClusterStep;
+
+    /// <summary>Sends a second call while the first waits for the paused follower.</summary>
+    public sealed record Overlap(KeyCall First, KeyCall Second, bool Cancels) : ClusterStep;
+
+    /// <summary>Takes a step, and interferes with the node's <c>Count</c>th read of its sidecar meanwhile.</summary>
+    /// <param name="Second">A call that is sent while that read is held.</param>
+    public sealed record TrapRead(int Count, ReadTrap Trap, ClusterStep Inner, KeyCall? Second) : ClusterStep;
+}

@@ -1,0 +1,201 @@
+using System.Collections.Immutable;
+using System.IO.Compression;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>
+/// Stores every trial of the lives in <see cref="FileName"/>, so that they can be decided again without a node.
+/// </summary>
+/// <remarks>
+/// The file is gzipped JSON Lines: a header with the format's version and what the verdict depends on, a line for each
+/// trial, and last the summary, which an interrupted comparison lacks.
+/// </remarks>
+internal sealed class LifeLog : IDisposable
+{
+    public const string FileName = "lives.jsonl.gz", FindingsFolder = "lives-findings";
+
+    private const int Version = 1;
+
+    private static readonly JsonSerializerOptions Json = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectRequiredConstructorParameters = true,
+        RespectNullableAnnotations = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower, allowIntegerValues: false) },
+    };
+
+    private readonly string _folder;
+    private readonly StreamWriter _file;
+    private readonly Lock _writing = new();
+
+    /// <summary>Begins the log, and removes what an earlier comparison has left in the folder.</summary>
+    public LifeLog(string folder, TwinReport empty, LifeBugs bugs, ApprovedChanges? approved)
+    {
+        Clear(_folder = folder);
+        _file = new StreamWriter(new GZipStream(File.Create(Path.Combine(folder, FileName)), CompressionLevel.Fastest));
+        Write(new Line
+        {
+            Header = new(Version, empty, Pack(bugs.Open), Pack(bugs.Closed), Pack(bugs.Gone), approved?.Digests ?? []),
+        });
+
+        // The rest of an entry explains runs, and decides no life.
+        static JsonNode Pack(IEnumerable<KnownIssue> issues) => JsonSerializer.SerializeToNode(
+            issues.Select(issue => new KnownIssue(issue.Id, issue.Link)
+            {
+                Lives = issue.Lives,
+                Corrects = issue.Corrects,
+                Signature = issue.Signature,
+                Explanations = [.. issue.Explanations.OfType<NodeDownExplanation>()],
+            }),
+            ConfigFile.Options)!;
+    }
+
+    public static void Clear(string folder)
+    {
+        File.Delete(Path.Combine(folder, FileName));
+        if (Directory.Exists(Path.Combine(folder, FindingsFolder)))
+            Directory.Delete(Path.Combine(folder, FindingsFolder), recursive: true);
+    }
+
+    /// <summary>Decides the stored lives again.</summary>
+    /// <param name="bugs">The known issues to apply; null for the stored ones.</param>
+    /// <exception cref="MalformedInputException">The file is damaged, or a later release has written it.</exception>
+    public static TwinReport Judge(string path, LifeBugs? bugs = null)
+    {
+        var number = 1;
+        try
+        {
+            using var file = new StreamReader(new GZipStream(File.OpenRead(path), CompressionMode.Decompress));
+            var first = JsonNode.Parse(file.ReadLine() ?? "")?["header"];
+            if (first?["version"]?.GetValue<int>() is not Version)
+                throw new FormatException($"it is not a log of lives in version {Version}");
+            var header = first.Deserialize<Header>(Json)!;
+            var approved = new ApprovedChanges(FileName, string.Join('\n', header.Approved));
+            bugs = (bugs ?? new(Unpack(header.Open), Unpack(header.Closed))) with { Gone = Unpack(header.Gone) };
+            var findings = new LifeFindings(bugs, one => header.Report.Fails(one) && !approved.Covers(one))
+            {
+                KeepFiles = trial => NameFolder(trial) is var name
+                    && Directory.Exists(Path.Combine(Path.GetDirectoryName(path) ?? "", name)) ? name : null,
+            };
+            var summary = header.Report with { Doubts = ["the lives were interrupted"] };
+
+            // A kill can cut the last line short.
+            for (string? text = file.ReadLine(), next; text is not null; text = next)
+            {
+                number++;
+                if ((next = file.ReadLine()) is null && !text.StartsWith("{\"summary\"", StringComparison.Ordinal))
+                    break;
+                var line = JsonSerializer.Deserialize<Line>(text, Json);
+                summary = line?.Summary ?? summary;
+                if (line is { Life: { } life, Candidate: { } now })
+                    findings.Add(new(Life.Parse(life), line.Base?.Load(), now.Load(), line.Kind));
+            }
+
+            var report = findings.AddTo(summary);
+            var marked = report.Differences.Select(one => one with { IsApproved = approved.Covers(one) });
+            return report with { Differences = [.. marked] };
+        }
+        catch (Exception error)
+            when (error is JsonException or FormatException or InvalidDataException or InvalidOperationException)
+        {
+            throw new MalformedInputException(
+                path, number, $"cannot be judged, because {error.Message.TrimEnd('.')}: run the lives again", error);
+        }
+
+        static ImmutableArray<KnownIssue> Unpack(JsonNode issues) =>
+            issues.Deserialize<ImmutableArray<KnownIssue>>(ConfigFile.Options);
+    }
+
+    public void Add(LifeTrial trial) => Write(new Line
+    {
+        Life = $"{trial.Life}",
+        Kind = trial.Kind,
+        Base = trial.Base is null ? null : Side.Of(trial.Base),
+        Candidate = Side.Of(trial.Candidate),
+    });
+
+    public void End(TwinReport summary) => Write(new Line { Summary = summary });
+
+    /// <summary>
+    /// Writes both builds' logs and disks after a trial. Returns their folder, relative to the log's.
+    /// </summary>
+    public string? KeepFiles(LifeTrial trial)
+    {
+        var name = NameFolder(trial);
+        foreach (var (side, outcome) in new[] { ("base", trial.Base), ("candidate", trial.Candidate) })
+        {
+            foreach (var file in outcome?.Files.Where(file => file is { LinkTarget: null, IsPipe: false }) ?? [])
+            {
+                var path = Path.Combine(_folder, name, side, file.Path);
+                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+                File.WriteAllBytes(path, file.ReadContent().Span);
+                File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            }
+        }
+
+        return Directory.Exists(Path.Combine(_folder, name)) ? name : null;
+    }
+
+    public void Dispose() => _file.Dispose();
+
+    private static string NameFolder(LifeTrial trial) =>
+        $"{FindingsFolder}/{Convert.ToHexStringLower(LifeKeys.Derive($"{trial.Life}"))[..8]}";
+
+    private void Write(Line line)
+    {
+        var text = JsonSerializer.Serialize(line, Json);
+        lock (_writing)
+            _file.WriteLine(text);
+    }
+
+    private sealed record Header(
+        int Version, TwinReport Report, JsonNode Open, JsonNode Closed, JsonNode Gone, ImmutableArray<string> Approved);
+
+    private sealed record Line
+    {
+        public Header? Header { get; init; }
+
+        public TwinReport? Summary { get; init; }
+
+        public string? Life { get; init; }
+
+        public TrialKind Kind { get; init; }
+
+        public Side? Base { get; init; }
+
+        public Side? Candidate { get; init; }
+    }
+
+    private sealed record Exit(string Text, string Signature, bool IsCrash);
+
+    private sealed record Side(LifeSide Seen, bool HasCrashed, Exit[] Exits, string[] Evidence)
+    {
+        public static Side Of(LifeOutcome outcome) => new(
+            outcome.ToSide(),
+            outcome.HasCrashed,
+            [.. outcome.Errors.Select(error => new Exit(error.ShortText, error.Signature, error.IsCrash))],
+            [.. outcome.Evidence.Lines]);
+
+        public LifeOutcome Load()
+        {
+            var outcome = new LifeOutcome
+            {
+                HasCrashed = HasCrashed,
+                Nodes = Seen.Nodes,
+                Errors = [.. Exits.Select(exit => new NodeError(exit.Text, exit.Signature) { IsCrash = exit.IsCrash })],
+            };
+            outcome.Evidence.AddLines(Evidence);
+            return Seen.Facts.Aggregate(outcome, (all, field) => all.Add(field.Key, field.Value));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Workloads.Tampering;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>
+/// The edits that plant a log entry or rows in a stopped node. Each returns null if its words name none.
+/// </summary>
+internal static class PlantedData
+{
+    private const string Own = "n1", Other = "n2";
+
+    /// <summary>The edit <c>rows</c>: encrypted rows that were changed without the key.</summary>
+    public static DiskEdit Rows { get; } = new((state, _) =>
+    {
+        var active = DecodedDisk.ReadSidecar(state.Subject)?.ActiveStorage ?? 0;
+        return state.Audit.FindKey(active) is null || state.Audit.FindKey(1) is null
+            ? state with { Lacks = "the storage key 1" }
+            : Store(state, EditedRows.Create(active, 1, id => state.Audit.FindKey(id)!)) with { HasEditedRows = true };
+    })
+    {
+        Causes = LifeViolations.Undecryptable,
+    };
+
+    /// <summary>
+    /// Parses <c>entry CALL [sealed] EDIT</c>, <c>entry CALL key N</c> or <c>entry CALL uncommitted</c>.
+    /// </summary>
+    public static DiskEdit? ParseEntry(KeyVerb verb, string[] words)
+    {
+        var editsEnvelope = words is ["sealed", ..];
+        uint? id = words is ["key", var text] && uint.TryParse(text, out var number) ? number : null;
+        var edit =
+            ByteEdit.Parse(id is not null || words is ["uncommitted"] ? ["intact"] : words[(editsEnvelope ? 1 : 0)..]);
+        if (edit is null || verb is > KeyVerb.RotateRaft and not KeyVerb.Register)
+            return null;
+        return new((state, _) =>
+        {
+            var data = CreateProposal(state, verb, id);
+            data = editsEnvelope ? data : edit(data);
+            if (DecodedDisk.ReadSidecar(state.Subject) is { RaftCutover: > 0, ActiveRaft: var raft }
+                && state.Audit.FindKey(raft) is { } key)
+                data = Forgeries.Seal(raft, key, 0, data, AssociatedData.OfRaft);
+            var image = LogEdits.Append(state.Subject, editsEnvelope ? edit(data) : data, words is not ["uncommitted"]);
+            return image is not null
+                ? state.WithSubject(image)
+                : state with { Lacks = "a Raft log in etcd's format" };
+        })
+        {
+            Causes = editsEnvelope ? LifeViolations.Undecryptable : null,
+        };
+    }
+
+    /// <summary>Parses <c>registry storage|raft NODE missing|short|long|twin|EPOCH</c>.</summary>
+    public static DiskEdit? ParseRegistry(string purpose, string node, string how)
+    {
+        if (purpose is not (SidecarEdits.Storage or SidecarEdits.Raft)
+            || !(ushort.TryParse(how, out var epoch) || how is "missing" or "short" or "long" or "twin"))
+            return null;
+        return new((state, _) =>
+        {
+            var sidecar = DecodedDisk.ReadSidecar(state.Subject);
+            var (key, value) = Forgeries.CreateRegistryRow(
+                (purpose == SidecarEdits.Raft ? sidecar?.ActiveRaft : sidecar?.ActiveStorage) ?? 0,
+                FullNodeId.Of(node) ^ (how == "twin" ? 1UL << 16 : 0),
+                epoch);
+            return Store(
+                state,
+                [(key, how switch { "missing" => null, "short" => value[..^1], "long" => [.. value, 0], _ => value })]);
+        });
+    }
+
+    private static byte[] CreateProposal(LifeState state, KeyVerb verb, uint? id) => verb switch
+    {
+        KeyVerb.Register => Forgeries.CreateRegistration(id ?? 1, Other),
+        KeyVerb.Bootstrap => Forgeries.CreateBootstrap(new(1, state.FindKey(1)), new(2, state.FindKey(2)), Own),
+        KeyVerb.EnableStorage => Forgeries.CreateOperation(isRaft: false, new(id ?? 1, default), Own),
+        KeyVerb.EnableRaft => Forgeries.CreateOperation(isRaft: true, new(id ?? 2, default), Own),
+        _ => Forgeries.CreateOperation(verb == KeyVerb.RotateRaft, new(id ?? 9, state.FindKey(id ?? 9)), Own),
+    };
+
+    private static LifeState Store(LifeState state, List<(byte[] Key, byte[]? Value)> rows) =>
+        StoreEdits.Put(state.Subject, rows) is { } image
+            ? state.WithSubject(image)
+            : state with { Lacks = "a Pebble or SQLite store" };
+}

@@ -1,0 +1,106 @@
+using System.Diagnostics;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Redis;
+using static Elastickv.Jepsen.Workloads.Lives.ClusterStep;
+
+namespace Elastickv.Jepsen.Workloads.Scripts;
+
+/// <summary>Takes any <see cref="ClusterStep"/>, whether a table, a life or a <c>repro</c> file names it.</summary>
+internal sealed class StepInterpreter(StepContext step)
+{
+    /// <summary>The log entries between automatic snapshots, more than a life normally writes.</summary>
+    public const int SnapshotCount = 150;
+
+    private const int MaxSnapshotPause = 2000, FilledRows = 2000;
+
+    private readonly NodeStarts _starts = new(step);
+    private readonly KeyCalls _calls = new(step);
+
+    /// <exception cref="GrpcException">The node refuses a call that the step needs.</exception>
+    /// <exception cref="ClusterException">A row of a table fails.</exception>
+    public Task TakeAsync(ClusterStep action) => action switch
+    {
+        Found => step.Table.FoundAsync(step),
+        Rollout rollout => step.Table.RollOutAsync(rollout, step),
+        Call call => step.Table.CallAsync(call, step),
+        Transfer transfer => step.Table.TransferAsync(transfer, step),
+        Bounce bounce => step.Table.BounceAsync(bounce, step),
+        Sleep sleep => Task.Delay(sleep.Duration, TimeProvider.System, step.Stop),
+        Restart start => _starts.StartAsync(start),
+        Stop or Idle => Task.CompletedTask,
+        Damage damage => DamageAsync(damage.Edit),
+        KillFollower => step.Subject.Node.KillAsync(step.Stop),
+        Lead { During: [] } => _starts.LeadAsync(),
+        Lead lead => new ReadTraps(step).LeadAsync(lead.During),
+        Join join => _starts.JoinAsync(join),
+        Snapshot => SnapshotAsync(),
+        Rewrite => RewriteAsync(),
+        Fill => FillAsync(),
+        KeyCall call => _calls.SendAsync(call),
+        ClusterStep.Repeat => _calls.RepeatAsync(),
+        Overlap overlap => _calls.OverlapAsync(overlap),
+        TrapRead trap => new ReadTraps(step).TakeAsync(trap),
+        _ => throw new UnreachableException($"{action} has no case"),
+    };
+
+    private async Task DamageAsync(DiskEdit edit)
+    {
+        var (node, sidecar) = (step.Subject, DecodedDisk.ReadSidecar(step.State.Subject));
+        if (!step.Life.IsStopped && node.LocalSidecar is null && !edit.Path!.Contains('/', StringComparison.Ordinal))
+        {
+            step.Lack("a folder that can be removed while the node runs");
+            return;
+        }
+
+        step.State = edit.Apply(step.State, step.Life) with { LastSidecar = sidecar };
+        if (!step.Life.IsStopped)
+            await ((IWritableDisk)node.Node)
+                .ReplaceAsync(edit.Path!, step.State.Subject.Files.Where(edit.Touches), step.Stop);
+    }
+
+    /// <summary>
+    /// Forces log compaction with a no-op membership change, which suffices on elastickv. On other builds, writes until
+    /// a snapshot is due.
+    /// </summary>
+    private async Task SnapshotAsync()
+    {
+        var leader = step.Leader;
+        var before = (await leader.Raft.StatusAsync(step.Timeout, step.Stop)).LastLogIndex;
+        var change = leader.Raft.AddVoterAsync(leader.Id, leader.Addresses.Raft, step.Timeout, step.Stop);
+        var isLogged = await StepContext.AnswerAsync(change) == LifeOutcome.Accepted && (await change).Index > before;
+        for (var pause = 5; isLogged && pause < MaxSnapshotPause && !await HasSnapshotAsync(leader); pause *= 2)
+            await step.SleepAsync(pause);
+        if (!await HasSnapshotAsync(leader))
+        {
+            var filler = RespCommand.Of("SET", ShardLayout.ProbeKey(1), "1");
+            await leader.SendAsync([.. Enumerable.Repeat(filler, SnapshotCount)], 3 * step.Timeout, step.Stop);
+        }
+
+        foreach (var node in step.Nodes.Where(node => node.IsRunning))
+            await step.WaitAsync(async () => await HasSnapshotAsync(node) ? null : $"{node.Id} takes no snapshot");
+
+        async Task<bool> HasSnapshotAsync(ScriptedNode node) =>
+            await DataFile.FindSnapshotIndexAsync(node.Node, step.Stop) > before;
+    }
+
+    private Task RewriteAsync() => step.WaitAsync(async () =>
+    {
+        var reply = await step.Subject.Encryption.RewriteAsync(step.Timeout, step.Stop);
+        step.Outcome.Add(LifeOutcome.Answer, reply.Error is "" ? [] : [ErrorSignature.Of(reply.Error)]);
+        return reply.Finished || reply.Error is not "" ? null : "the rewrite does not finish";
+    });
+
+    private async Task FillAsync()
+    {
+        var fields = Enumerable.Range(0, FilledRows).SelectMany(number => (string[])[$"f{number}", $"value {number}"]);
+        var replies =
+            await step.Leader.SendAsync([RespCommand.Of(["HSET", "filler", .. fields])], step.Timeout, step.Stop);
+        if (replies is not [{ IsError: false }])
+            step.Outcome.Add(
+                LifeOutcome.Writes, $"HSET fails: {ErrorSignature.Of(replies is [var one] ? one.Text ?? "" : "")}");
+    }
+}
