@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
-using Microsoft.Data.Sqlite;
 
 namespace Elastickv.Jepsen.Workloads.Tampering;
 
@@ -24,7 +23,7 @@ internal static class StoreEdits
         if (store.Find(file => file.ReadContent().Span.StartsWith("SQLite format 3"u8)) is { } database)
         {
             var journal = store.Find(file => file.Path == database.Path + SqliteFile.Journal);
-            var bytes = SqliteFile.Edit(database, journal, connection => Execute(connection, rows));
+            var bytes = SqliteFile.Edit(database, journal, [.. rows]);
             var others = image.Files.RemoveAll(file => file.Path.StartsWith(database.Path, StringComparison.Ordinal));
             return image with { Files = others.Add(DiskFile.Of(database.Path, bytes) with { Mode = database.Mode }) };
         }
@@ -33,23 +32,6 @@ internal static class StoreEdits
             return null;
         var log = DiskFile.Of(manifest.Path[..^manifest.Name.Length] + PebbleLog, CreatePebbleLog(rows));
         return image with { Files = image.Files.RemoveAll(file => file.Path == log.Path).Add(log) };
-    }
-
-    private static void Execute(SqliteConnection connection, IEnumerable<(byte[] Key, byte[]? Value)> rows)
-    {
-        using var transaction = connection.BeginTransaction();
-        foreach (var (key, value) in rows)
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = value is null
-                ? "DELETE FROM rows WHERE key = $key"
-                : "INSERT OR REPLACE INTO rows VALUES ($key, $value)";
-            command.Parameters.AddWithValue("$key", key);
-            command.Parameters.AddWithValue("$value", value ?? []);
-            command.ExecuteNonQuery();
-        }
-
-        transaction.Commit();
     }
 
     private static byte[] CreatePebbleLog(IReadOnlyList<(byte[] Key, byte[]? Value)> rows)

@@ -21,7 +21,8 @@ public sealed class PackageWingsTests
     public void Only_the_archive_references_Npgsql() => IsKnownOnlyTo(Archive, "Npgsql");
 
     [Test]
-    public void Only_the_archive_and_the_disk_faults_reference_SQLite() => IsKnownOnlyTo([.. Archive, "nemesis/src/Disks/"], "Microsoft.Data.Sqlite");
+    public void Only_the_archive_and_the_disk_faults_reference_SQLite() =>
+        IsKnownOnlyTo([.. Archive, "harness/src/Clusters/SqliteFile.cs"], "Microsoft.Data.Sqlite");
 
     private static void IsKnownOnlyTo(string[] wings, string package)
     {
