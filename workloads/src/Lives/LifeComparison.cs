@@ -6,19 +6,19 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>Runs lives within a time budget, and compares their outcomes with the base's, if there is one.</summary>
 /// <remarks>
 /// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of fixed bugs come
-/// first, then tier 0, the shortest lives of open bugs, and the guard cases. <see cref="LifeExplorer"/> hands out the
-/// tiers, each <see cref="LifeLane"/> runs them, and <see cref="LifeFindings"/> decides what counts. A life is
-/// continued
-/// only while it has no violation and no failing difference, so that a cause is not reported again through its effects.
+/// first, whatever the budget; then tier 0, the shortest lives of open bugs, and the guard cases.
+/// <see cref="LifeExplorer"/> hands out the tiers, each <see cref="LifeLane"/> runs them, and
+/// <see cref="LifeFindings"/> decides what counts. A life is continued only while it has no violation and no failing
+/// difference, so that a cause is not reported again through its effects.
 /// </remarks>
 internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bugs, TimeProvider time)
 {
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(15), ProgressPause = TimeSpan.FromSeconds(30);
 
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
-    private readonly long _began = time.GetTimestamp();
     private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
     private int _steps, _equal, _decrypted, _longest, _tier, _cases, _skippedCases;
+    private long _began;
     private long? _casesBegan;
     private bool _hasRunListed;
     private LifeReplays _replays = null!;
@@ -51,12 +51,12 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         {
             KeepFiles = trial => Log?.KeepFiles(trial),
         };
-        _replays = new LifeReplays(findings, Record, Print) { Proven = Proven };
+        (_replays, _began) = (new LifeReplays(findings, Record, Print) { Proven = Proven }, time.GetTimestamp());
         lanes.ToList().ForEach(lane => lane.BaseLacks = lanes[0].BaseLacks);
         var explorer = new LifeExplorer(empty.Seed);
         await using var ticker =
             time.CreateTimer(_ => Print(DescribeProgress()), state: null, ProgressPause, ProgressPause);
-        await ForEachAsync(LifeBugs.ListShortest(bugs.Closed), RunListedAsync);
+        await ForEachAsync(LifeBugs.ListShortest(bugs.Closed), RunListedAsync, isDue: true);
         await ForEachAsync(Life.Worlds.Select(Life.Parse), (start, lane) => ExtendAsync([start], lane));
         for (; _tier <= LastTier && !IsOver(); _tier += IsOver() ? 0 : 1)
         {
@@ -82,11 +82,11 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             findings.Add(trial);
         }
 
-        Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run)
+        Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run, bool isDue = false)
         {
             var left = new Queue<T>(items);
             return DispatchAsync(
-                lane => !IsOver() && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
+                lane => (isDue || !IsOver()) && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
         }
 
         async Task RunListedAsync(Life whole, LifeLane lane)

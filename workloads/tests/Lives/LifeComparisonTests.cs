@@ -114,6 +114,19 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
+    public async Task The_life_of_a_fixed_bug_runs_without_a_budget()
+    {
+        var lossy = When(life => life.Has("restart wrong-groups"), LifeOutcome.Violations, LifeViolations.LostPut);
+        await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(lossy));
+        var bugs = new LifeBugs([], [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-120")]);
+
+        var report = await new LifeComparison([lane], bugs, TimeProvider.System) { Budget = TimeSpan.Zero }
+            .RunAsync(new("base", "candidate", 1), CancellationToken.None);
+
+        Assert.That(report.Differences.Single().Returns, Is.EqualTo("U-120"));
+    }
+
+    [Test]
     public async Task Stored_lives_are_decided_again_without_a_node()
     {
         using var folder = TemporaryFolder.Create("lives");
