@@ -150,7 +150,11 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         }
 
         if (life.IsStopped)
+        {
+            step.Nodes.ToList().ForEach(node => node.IsDown = true);
             return null;
+        }
+
         if (!(action is ClusterStep.Idle && life.Step.Writes))
             await step.SettleAsync(awaitsRegistration: !life.LeavesRegistrationOpen);
 

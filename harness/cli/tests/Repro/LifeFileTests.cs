@@ -25,7 +25,8 @@ internal sealed class LifeFileTests
     [TestCase("""{"valid":true}""", 1)]
     public async Task A_violation_that_no_row_names_leaves_the_result_unknown(string expected, int code)
     {
-        var run = await RunAsync($"{LostSidecar} => {expected}", "--defect", "lost-sidecar-accepted");
+        var run = await RunAsync(
+            $"{LostSidecar} => {expected}", "--defect", "lost-sidecar-accepted", "--drop-known", "U-12");
 
         Assert.That(run.Code, Is.EqualTo(code), run.Output + run.Error);
     }

@@ -51,8 +51,8 @@ internal sealed class LiveLifeTests
     }
 
     /// <summary>Each case shows that its damage reaches the node.</summary>
-    [TestCase("BSR, kek pipe, start", Driver.Process, "exits: .*KEK")]
-    [TestCase("BSR, kek mode 640, start", Driver.Docker, "exits: .*KEK")]
+    [TestCase("BSR, kek pipe, start", Driver.Process, "exits: .*regular file")]
+    [TestCase("BSR, kek mode 640, start", Driver.Docker, "exits: .*has mode")]
     [TestCase("BSR, sidecar loop, start", Driver.Docker, "exits: .*sidecar")]
     [TestCase("BSR, start disk-full", Driver.Process, "exits: ")]
     [TestCase("BSR, start disk-full", Driver.Docker, "Unimplemented")]
