@@ -32,6 +32,11 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     public IReadOnlyList<GuardCase> Guards { get; init; } = [];
 
+    /// <summary>
+    /// The time for which the guard cases may overrun, if not all of them are required; otherwise null.
+    /// </summary>
+    public TimeSpan? GuardTime { get; init; }
+
     /// <summary>Where the trials and the files of findings are stored; null for nowhere.</summary>
     public LifeLog? Log { get; init; }
 
@@ -62,7 +67,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         {
             if (_tier == 1)
             {
-                var phases = Guards.Select(one => one.Phase).DistinctBy(phase => $"{phase}");
+                var phases = Guards.Select(one => one.Phase).Where(_ => GuardTime is null).DistinctBy(one => $"{one}");
                 await ForEachAsync(LifeBugs.ListShortest(bugs.Open).Concat(phases), RunListedAsync);
                 _casesBegan = time.GetTimestamp();
                 await ForEachAsync(Guards, (one, lane) => RunGuardAsync(one, lane, stop));
@@ -150,7 +155,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     private string DescribeProgress()
     {
-        if (_casesBegan is { } began && _cases > 0 && _cases < Guards.Count)
+        if (_casesBegan is { } began && _cases > 0 && !_hasRunListed && GuardTime is null)
         {
             var rest = time.GetElapsedTime(began) * (Guards.Count - _cases) / _cases;
             return $"{_cases} of {Guards.Count} guard cases, {Format(rest)} left";
@@ -186,8 +191,12 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         }
     }
 
-    private bool IsOver() => _replays.IsFull || time.GetElapsedTime(_began)
-        >= (MayOverrun && !_hasRunListed && _replays.Failures == 0 ? Budget + MaxOvertime : Budget);
+    private bool IsOver()
+    {
+        var mayOverrun = MayOverrun && !_hasRunListed && _replays.Failures == 0
+            && !(_casesBegan is { } began && time.GetElapsedTime(began) >= GuardTime);
+        return _replays.IsFull || time.GetElapsedTime(_began) >= (mayOverrun ? Budget + MaxOvertime : Budget);
+    }
 
     private async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
@@ -240,6 +249,9 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         [
             _tier < covered.Length ? $"tier {_tier} ({covered[_tier]}) is left unfinished, {why}" : null,
             explorer.Unsupported.Count > 0 ? $"the build lacks {string.Join(", ", explorer.Unsupported)}" : null,
+            _cases < Guards.Count && GuardTime is not null
+                ? $"{Guards.Count - _cases} guard cases, which are too slow in containers: compare binaries to run all"
+                : null,
             _skippedCases > 0
                 ? $"{_skippedCases} guard cases need what the build or the driver lacks: {string.Join(", ", _lacking)}"
                 : null,
@@ -250,7 +262,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             + (_tier == 0 ? "" : $". Covered: {string.Join("; ", covered.Take(_tier))}");
         var doubt = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
             ? $"the shortest lives were not all run: {_steps} steps were"
-            : _cases < Guards.Count ? $"only {_cases} of the {Guards.Count} guard cases that follow tier 0 were run"
+            : _cases < Guards.Count && GuardTime is null
+                ? $"only {_cases} of the {Guards.Count} guard cases that follow tier 0 were run"
             : null;
         return empty with
         {

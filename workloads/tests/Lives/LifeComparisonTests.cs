@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 
@@ -124,6 +125,30 @@ internal sealed class LifeComparisonTests
             .RunAsync(new("base", "candidate", 1), CancellationToken.None);
 
         Assert.That(report.Differences.Single().Returns, Is.EqualTo("U-120"));
+    }
+
+    [TestCase(null, Verdict.Unknown)]
+    [TestCase(3, Verdict.Valid)]
+    public async Task Guard_cases_that_time_leaves_out_matter_only_if_all_are_required(int? minutes, Verdict verdict)
+    {
+        var time = new FakeTimeProvider();
+        await using var lane = new LifeLane(null, new FakeRunner((life, _, outcome) =>
+        {
+            time.Advance(TimeSpan.FromMinutes(life.Has("stop") ? 1 : 0));
+            return outcome;
+        }));
+        var comparison = new LifeComparison([lane], new([], []), time)
+        {
+            Budget = TimeSpan.FromMinutes(1),
+            MayOverrun = true,
+            Guards = GuardTable.Cases,
+            GuardTime = TimeSpan.FromMinutes(1) * minutes,
+        };
+
+        var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
+
+        Assert.That(report.Verdict, Is.EqualTo(verdict));
+        Assert.That(report.Doubts.Concat(report.NotCompared), Has.One.Contains("guard cases"));
     }
 
     [Test]
