@@ -8,12 +8,13 @@ internal static class DataDirectory
 {
     /// <summary>
     /// Refuses a folder that was written with one Raft group if there are now several, and the reverse. Their logs are
-    /// in different places, so the node would found empty groups and hide its data.
+    /// in different places, so the node would found empty groups and hide its data. In its upstream profile it does
+    /// just that, as elastickv does (U-120).
     /// </summary>
     public static void RequireSameLayout(NodeOptions options)
     {
         var root = Path.Combine(options.RaftDataDir, options.RaftId);
-        if (!Directory.Exists(root) || HasLog(options.DataDirectory))
+        if (options.Profile == NodeProfile.Upstream || !Directory.Exists(root) || HasLog(options.DataDirectory))
             return;
         string[] others = options.Groups.Length > 1 ? [root] : Directory.GetDirectories(root, "group-*");
         if (others.Any(HasLog))
