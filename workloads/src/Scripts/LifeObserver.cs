@@ -189,11 +189,19 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
     {
         _outcome.Add(LifeOutcome.Registry, disk.Registry.Where(row => IsSettled(row.KeyId)).Select(row =>
             $"key {row.KeyId}, {DecodedDisk.NameNode(row.Node)}: epoch {row.FirstSeen} to epoch {row.LastSeen}"));
+        var isRewritten = step.Life is { Step.Action: ClusterStep.Rewrite, IsDamaged: false }
+            && step.Life.Stage.Contains('S') && _outcome[LifeOutcome.Stuck].Count == 0
+            && _outcome[LifeOutcome.Answer].SetEquals([LifeOutcome.Accepted]);
         foreach (var (_, seal, plain) in disk.Rows)
         {
             var written = FindValue(plain);
             _outcome.Add(LifeOutcome.Rows, $"{written?.Key ?? "another row"}: {seal}");
             _outcome.HasDecryptedValue |= written is not null && seal != DecodedDisk.Clear;
+            if (isRewritten && written is not null && seal == DecodedDisk.Clear)
+            {
+                _outcome.Add(LifeOutcome.Violations, LifeViolations.ClearStore);
+                _outcome.Evidence.AddFailure(written.Key, "it is still in cleartext after a finished rewrite");
+            }
         }
 
         foreach (var (seal, plain) in disk.Entries.Values)
