@@ -46,7 +46,7 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
                 [
                     .. life.Describe().Select(step => $"> {step}"),
                     "  expected: no violation",
-                    $"  actual:   {text}",
+                    $"  actual:   {text} ({LifeViolations.Split(violation).Kind})",
                     .. outcome.Evidence.Lines.Select(line => $"  {line}"),
                 ];
                 if (LifeBugs.Find([issue], life, violation) is not null)
