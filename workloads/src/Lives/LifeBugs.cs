@@ -77,7 +77,7 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
     /// <summary>
     /// Checks whether a fix explains a changed outcome. The base must show the fixed bug in this step or an earlier
     /// one, unless the rule names no effect, or the candidate only refuses the damage that triggers the bug. A guard
-    /// of the base must stay, and a crash is no guard.
+    /// of the base must stay, but the exit of an undamaged or repaired node is no guard, and nor is a crash.
     /// </summary>
     /// <param name="showedEarlier">Tells whether the base has shown a bug in an earlier step of this life.</param>
     public bool IsOutcomeOfFix(LifeTrial trial, Func<KnownIssue, bool>? showedEarlier = null)
@@ -87,7 +87,7 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
         return !trial.HasNewCrashOnDamage && Gone.Any(issue => issue.Lives
             .Where(rule => rule.IsTriggeredBy(life.FormatForTriggers()))
             .Any(rule => old?.Exit is not null && now.Exit is null
-                ? CoversExit(rule, old)
+                ? !life.IsDamaged || CoversExit(rule, old)
                 : isGuard || (rule.Shows.IsEmpty && rule.Signs.IsEmpty) || Shows(issue, life, old)
                     || showedEarlier?.Invoke(issue) == true));
     }

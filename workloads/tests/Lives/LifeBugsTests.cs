@@ -36,6 +36,20 @@ internal sealed class LifeBugsTests
         Assert.That(all.Where(one => LifeBugs.Find(Shipped, Life.Parse(one.Key), one.found) is null), Is.Empty);
     }
 
+    [TestCase("U-12", "delete sidecar, undo", ExpectedResult = true)]
+    [TestCase("U-15", "restart without sidecarPath, restart", ExpectedResult = true)]
+    [TestCase("U-12", "delete sidecar", ExpectedResult = false)]
+    [TestCase("U-12", "delete log, undo", ExpectedResult = false)]
+    public bool A_fix_may_let_a_repaired_node_run_that_the_bug_had_ruined(string id, string steps)
+    {
+        var life = Life.Parse($"lone, bootstrap, enable-raft, write, {steps}");
+        var old = new LifeOutcome().Add(LifeOutcome.Status, "exits: an entry is damaged").Complete(life);
+        var now = new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs).Complete(life);
+        var bugs = new LifeBugs([], []) { Gone = [Shipped.Single(issue => issue.Id == id)] };
+
+        return bugs.IsOutcomeOfFix(new(life, old, now));
+    }
+
     [TestCase("lone, bootstrap, restart", "U-05")]
     [TestCase("lone, bootstrap, rotate-raft, restart", "U-05")]
     [TestCase("lone, bootstrap, enable-raft, write, restart, restart, restart", "U-05")]
