@@ -84,6 +84,11 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
     {
         var (life, old, now, _) = trial;
         var isGuard = life.IsDamaged && now.Exit is not null && (life.Step.IsStart || old?.Exit is not null);
+
+        // A bug without a shortest life is never seen to be gone, but the base's exit shows it as well.
+        if (old?.Exit is { } exit && now.Exit is null
+            && Find(Closed, life, $"{LifeViolations.Stops}: {exit}") is not null)
+            return true;
         return !trial.HasNewCrashOnDamage && Gone.Any(issue => issue.Lives
             .Where(rule => rule.IsTriggeredBy(life.FormatForTriggers()))
             .Any(rule => old?.Exit is not null && now.Exit is null

@@ -50,6 +50,19 @@ internal sealed class LifeBugsTests
         return bugs.IsOutcomeOfFix(new(life, old, now));
     }
 
+    [TestCase("call rotate-storage size=59", true, ExpectedResult = true)]
+    [TestCase("call rotate-storage size=59", false, ExpectedResult = false)]
+    [TestCase("sidecar blocked, call rotate-storage", true, ExpectedResult = false)]
+    public bool A_recorded_fix_may_end_a_halt_that_its_entry_lists(string steps, bool isRecorded)
+    {
+        var life = Life.Parse($"lone, bootstrap, {steps}");
+        var old = new LifeOutcome().Add(LifeOutcome.Status, "exits: halting apply").Complete(life);
+        var now = new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs).Complete(life);
+        KnownIssue[] listed = [Shipped.Single(issue => issue.Id == "U-56")];
+
+        return (isRecorded ? new LifeBugs([], listed) : new LifeBugs(listed, [])).IsOutcomeOfFix(new(life, old, now));
+    }
+
     [TestCase("lone, bootstrap, restart", "U-05")]
     [TestCase("lone, bootstrap, rotate-raft, restart", "U-05")]
     [TestCase("lone, bootstrap, enable-raft, write, restart, restart, restart", "U-05")]
