@@ -81,7 +81,13 @@ internal abstract record ClusterStep
     /// <summary>Sends a second call while the first waits for the paused follower.</summary>
     public sealed record Overlap(KeyCall First, KeyCall Second, bool Cancels) : ClusterStep;
 
+    /// <summary>Takes a start or a call, and interferes with the subject's sidecar meanwhile.</summary>
+    public abstract record Hindered(ClusterStep Inner) : ClusterStep;
+
+    /// <summary>Takes a step while the disk of the sidecar is full.</summary>
+    public sealed record NoSpace(ClusterStep Inner) : Hindered(Inner);
+
     /// <summary>Takes a step, and interferes with the node's <c>Count</c>th read of its sidecar meanwhile.</summary>
     /// <param name="Second">A call that is sent while that read is held.</param>
-    public sealed record TrapRead(int Count, ReadTrap Trap, ClusterStep Inner, KeyCall? Second) : ClusterStep;
+    public sealed record TrapRead(int Count, ReadTrap Trap, ClusterStep Inner, KeyCall? Second) : Hindered(Inner);
 }

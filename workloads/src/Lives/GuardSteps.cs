@@ -57,6 +57,12 @@ internal static class GuardSteps
             new Lead([.. verbs.Select(verb => ParseCall([verb])!)]),
             isFault: true) with
         { NeedsPair = true },
+        ["no-space", "call" or "start", ..] when Parse(name["no-space ".Length..]) is { IsFault: false } inner =>
+            Create(name, $"{inner.Meaning}, while the sidecar's disk is full", new NoSpace(inner.Action), true) with
+            {
+                Writes = inner.Writes,
+                TriggerName = $"sidecar full, {inner.TriggerName}",
+            },
         ["read", var count, var trap, .. var words] => ParseRead(name, count, trap, words),
         var words => ParseDamage(words) is var (meaning, edit) && edit is not null
             ? Create(name, meaning, new Damage(edit), isFault: words is not ["kek", "edges" or "link", ..])

@@ -187,7 +187,8 @@ internal sealed class Life
     /// with a usual one. A wrong call cannot be undone.
     /// </summary>
     private bool IsRepair() => Step.Start is { Retries: false } start && (start.Repairs
-        ? Parent!.ListFaults().TrueForAll(fault => fault.Step.Edit is not null || fault.Step.IsStart)
+        ? Parent!.ListFaults().TrueForAll(fault =>
+            fault.Step is { Edit: not null } or { IsStart: true } or { Action: ClusterStep.NoSpace })
         : Parent!.ListFaults() is [{ Step.Start.Edit: null } only]
             && Parent.ListPrefixes(only.Depth).TrueForAll(life => life.Step.Start is { Retries: true }));
 }

@@ -18,7 +18,7 @@ internal sealed record LifeStep(string Name, string Meaning, ClusterStep Action,
     public string Verb => Words[0];
 
     /// <summary>The start that this step makes from copies of the nodes' files; null if it makes none.</summary>
-    public ClusterStep.Restart? Start => ((Action as ClusterStep.TrapRead)?.Inner ?? Action) as ClusterStep.Restart;
+    public ClusterStep.Restart? Start => ((Action as ClusterStep.Hindered)?.Inner ?? Action) as ClusterStep.Restart;
 
     public bool IsStart => Start is not null || Action is ClusterStep.Found;
 

@@ -107,10 +107,6 @@ internal sealed class ReadTraps(StepContext step)
                 SidecarFile.Of(step.State.Subject)?.ReadContent().ToArray()
                     ?? throw new NotSupportedException("a sidecar"));
         }
-        catch (NotSupportedException lack)
-        {
-            step.Lack(lack.Message);
-        }
         finally
         {
             _held.ForEach(file => file.Dispose());

@@ -3,8 +3,10 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
+
 using static Elastickv.Jepsen.Workloads.Lives.ClusterStep;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
@@ -35,7 +37,7 @@ internal sealed class StepInterpreter(StepContext step)
         Damage damage => DamageAsync(damage.Edit),
         KillFollower => step.Subject.Node.KillAsync(step.Stop),
         Lead { During: [] } => _starts.LeadAsync(),
-        Lead lead => new ReadTraps(step).LeadAsync(lead.During),
+        Lead lead => TryAsync(new ReadTraps(step).LeadAsync(lead.During)),
         Join join => _starts.JoinAsync(join),
         Snapshot => SnapshotAsync(),
         Rewrite => RewriteAsync(),
@@ -43,9 +45,23 @@ internal sealed class StepInterpreter(StepContext step)
         KeyCall call => _calls.SendAsync(call),
         ClusterStep.Repeat => _calls.RepeatAsync(),
         Overlap overlap => _calls.OverlapAsync(overlap),
-        TrapRead trap => new ReadTraps(step).TakeAsync(trap),
+        TrapRead trap => TryAsync(new ReadTraps(step).TakeAsync(trap)),
+        NoSpace full => TryAsync(TakeWithoutSpaceAsync(full.Inner)),
         _ => throw new UnreachableException($"{action} has no case"),
     };
+
+    /// <summary>Awaits a step that needs more than every driver and machine can do.</summary>
+    private async Task TryAsync(Task taking)
+    {
+        try
+        {
+            await taking;
+        }
+        catch (NotSupportedException lack)
+        {
+            step.Lack(lack.Message);
+        }
+    }
 
     private async Task DamageAsync(DiskEdit edit)
     {
@@ -60,6 +76,36 @@ internal sealed class StepInterpreter(StepContext step)
         if (!step.Life.IsStopped)
             await ((IWritableDisk)node.Node)
                 .ReplaceAsync(edit.Path!, step.State.Subject.Files.Where(edit.Touches), step.Stop);
+    }
+
+    private async Task TakeWithoutSpaceAsync(ClusterStep inner)
+    {
+        var node = step.Subject.Node;
+        var folder = Path.GetDirectoryName(step.Subject.LocalSidecar)
+            ?? throw new NotSupportedException("a full disk");
+        var full = await FullFolder.MountAsync(folder, step.Stop);
+        try
+        {
+            if (inner is Restart start)
+                await _starts.StartAsync(start, restored: full.Fill);
+            else
+            {
+                await WhilePausedAsync(full.Fill);
+                await TakeAsync(inner);
+            }
+        }
+        finally
+        {
+            await WhilePausedAsync(full.Dispose);
+        }
+
+        // The node must not find its folder missing while the files move.
+        async Task WhilePausedAsync(Action move)
+        {
+            await node.PauseAsync(CancellationToken.None);
+            move();
+            await node.ResumeAsync(CancellationToken.None);
+        }
     }
 
     /// <summary>
