@@ -16,7 +16,7 @@ internal sealed class LifeMeasurement
         using var disks = TemporaryFolder.Create("lives");
         var lanes = CreateLanes(disks.Path);
         var cases = GuardTable.Cases.Where((_, at) => at % 4 == 0).ToList();
-        var (stop, cpu) = (CancellationToken.None, Environment.CpuUsage.TotalTime);
+        var (stop, cpu, exits) = (CancellationToken.None, Environment.CpuUsage.TotalTime, 0);
 
         await Task.WhenAll(lanes.Select(async (lane, number) =>
         {
@@ -24,14 +24,17 @@ internal sealed class LifeMeasurement
             {
                 foreach (var one in cases.Where((_, at) => at % lanes.Count == number))
                 {
-                    foreach (var life in one.Life.ListPrefixes(after: one.Phase.Depth)
-                        .Where(life => life.Step.IsStart || life == one.Life))
-                        await lane.RunAsync(life, TrialKind.First, stop);
+                    foreach (var life in one.Life.ListPrefixes(after: one.Phase.Depth).Where(life => !life.IsStopped))
+                    {
+                        if ((await lane.RunAsync(life, TrialKind.First, stop)).Candidate.HasExit)
+                            Interlocked.Increment(ref exits);
+                    }
                 }
             }
         }));
 
         var each = (Environment.CpuUsage.TotalTime - cpu).TotalMilliseconds / cases.Count;
+        Assert.That(exits, Is.GreaterThan(cases.Count / 4), "too few guards have fired");
         await TestContext.Progress.WriteLineAsync($"  lives: {each:0.0} CPU ms for each of {cases.Count} guard cases");
     }
 
