@@ -79,22 +79,22 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
     /// one, unless the rule names no effect, or the candidate only refuses the damage that triggers the bug. A guard
     /// of the base must stay, but the exit of an undamaged or repaired node is no guard, and nor is a crash.
     /// </summary>
-    /// <param name="showedEarlier">Tells whether the base has shown a bug in an earlier step of this life.</param>
-    public bool IsOutcomeOfFix(LifeTrial trial, Func<KnownIssue, bool>? showedEarlier = null)
+    /// <param name="earlier">The trials of this life's earlier steps.</param>
+    public bool IsOutcomeOfFix(LifeTrial trial, params IEnumerable<LifeTrial> earlier)
     {
         var (life, old, now, _) = trial;
+        var steps = earlier.Append(trial).ToList();
         var isGuard = life.IsDamaged && now.Exit is not null && (life.Step.IsStart || old?.Exit is not null);
 
-        // A bug without a shortest life is never seen to be gone, but the base's exit shows it as well.
-        if (old?.Exit is { } exit && now.Exit is null
-            && Find(Closed, life, $"{LifeViolations.Stops}: {exit}") is not null)
-            return true;
-        return !trial.HasNewCrashOnDamage && Gone.Any(issue => issue.Lives
+        // Without a shortest life, a bug counts as gone in each life in which only the base shows it.
+        var gone = Gone.Concat(Closed.Where(issue => !ListShortest([issue]).Any()
+            && steps.Exists(one => Shows(issue, one.Life, one.Base) && !Shows(issue, one.Life, one.Candidate))));
+        return !trial.HasNewCrashOnDamage && gone.Any(issue => issue.Lives
             .Where(rule => rule.IsTriggeredBy(life.FormatForTriggers()))
             .Any(rule => old?.Exit is not null && now.Exit is null
                 ? !life.IsDamaged || CoversExit(rule, old)
-                : isGuard || (rule.Shows.IsEmpty && rule.Signs.IsEmpty) || Shows(issue, life, old)
-                    || showedEarlier?.Invoke(issue) == true));
+                : (rule.Shows.IsEmpty ? rule.Signs.IsEmpty : isGuard)
+                    || steps.Exists(one => Shows(issue, one.Life, one.Base))));
     }
 
     private static bool CoversExit(IssueLives rule, LifeOutcome outcome) =>

@@ -195,9 +195,8 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
         return (id, id is null ? Listing.None : Listing.OpenElsewhere);
     }
 
-    private bool IsOutcomeOfFix(LifeTrial trial) =>
-        Bugs.IsOutcomeOfFix(trial, issue => trial.Life.ListPrefixes().SkipLast(1).Any(life =>
-            _trials.GetValueOrDefault($"{life}", []).Exists(earlier => LifeBugs.Shows(issue, life, earlier.Base))));
+    private bool IsOutcomeOfFix(LifeTrial trial) => Bugs.IsOutcomeOfFix(
+        trial, trial.Life.ListPrefixes().SkipLast(1).SelectMany(life => _trials.GetValueOrDefault($"{life}", [])));
 
     private IEnumerable<string> ListVarying(List<LifeChange> passed) => passed
         .Where(one => _trials[$"{one.Trial.Life}"].Exists(trial => trial.Kind != TrialKind.First)

@@ -13,7 +13,7 @@ internal sealed class LifeOutcome
     public const string Status = "status", Peer = "peer", Stuck = "stuck", Violations = "violations";
     public const string Answer = "reply", Writes = "writes", Reads = "reads", Queries = "queries", Report = "report";
     public const string Keys = "sidecar", Registry = "registry", Rows = "rows", Entries = "log", Header = "snapshot";
-    public const string Leftovers = "leftovers";
+    public const string Leftovers = "leftovers", ChangedByStart = "the start has changed the sidecar";
     public const string Runs = "runs", Exits = "exits: ", Accepted = "accepted", Unimplemented = "Unimplemented";
 
     private readonly Dictionary<string, SortedSet<string>> _facts = new(StringComparer.Ordinal);

@@ -72,13 +72,23 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
     /// <summary>
     /// Guards back each other up, so a broken one may only change what a refused start leaves behind.
     /// </summary>
-    private IEnumerable<string> ListLeftovers() => disk.Image.Files.Where(file => Places.Of(file.Path) == Place.Sidecar)
-        .Select(file => $"the file {file.Path}")
-        .Concat(disk.Sidecar is not { } own
-            ? []
-            : own.Keys.Select(key => $"key {key.Key}: epoch {key.Value.LocalEpoch}")
-            .Append($"active: key {own.ActiveStorage} and key {own.ActiveRaft}")
-            .Append($"cutovers: storage {own.StorageEnvelopeActive}, raft {own.RaftCutover != 0}"));
+    private IEnumerable<string> ListLeftovers()
+    {
+        var left = ListKeys(disk.Sidecar);
+        var isChanged =
+            step.StartedFrom is { } before && !ListKeys(DecodedDisk.ReadSidecar(before)).SetEquals(left);
+        return disk.Image.Files.Where(file => Places.Of(file.Path) == Place.Sidecar)
+            .Select(file => $"the file {file.Path}")
+            .Concat(left)
+            .Concat(isChanged ? [LifeOutcome.ChangedByStart] : []);
+
+        static HashSet<string> ListKeys(Sidecar? own) => own is null ? [] :
+        [
+            .. own.Keys.Select(key => $"key {key.Key}: epoch {key.Value.LocalEpoch}"),
+            $"active: key {own.ActiveStorage} and key {own.ActiveRaft}",
+            $"cutovers: storage {own.StorageEnvelopeActive}, raft {own.RaftCutover != 0}",
+        ];
+    }
 
     private async Task KeepEvidenceAsync()
     {

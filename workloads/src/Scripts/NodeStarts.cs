@@ -40,7 +40,7 @@ internal sealed class NodeStarts(StepContext step)
 
         step.State = state with { Flags = flags };
         var precedesLeader = step.Life.IsPair && !start.IsAlone;
-        var image = state.Subject with { Files = state.Subject.Files.AddRange(state.KekFiles) };
+        var image = step.StartedFrom = state.Subject with { Files = state.Subject.Files.AddRange(state.KekFiles) };
         await step.Subject.StartAsync(image, flags, precedesLeader, step.Stop, restored);
         if (precedesLeader && step.Subject.IsRunning)
         {

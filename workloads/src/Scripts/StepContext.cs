@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -34,6 +35,9 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
 
     /// <summary>The reply to the row of a table; null if none came in time.</summary>
     public JsonNode? Reply { get; set; }
+
+    /// <summary>The files from which this step has started the subject; null if it has not.</summary>
+    public DiskImage? StartedFrom { get; set; }
 
     public ScriptedCluster Scripted => cluster;
 

@@ -28,12 +28,32 @@ internal sealed class GuardTableTests
     {
         var all = Recorded.Select(text => (text, Row: Rows.GetValueOrDefault(RecordedGuards.Translate(text))))
             .Where(one => one.Row is { Life.IsPair: false })
-            .SelectMany(one => RecordedGuards.ListViolations(one.text, one.Row!)).ToList();
+            .SelectMany(one => RecordedGuards.ListOutcomes(one.text, one.Row!))
+            .SelectMany(one => one.Outcome[LifeOutcome.Violations], (one, found) => (one.Life, Violation: found))
+            .ToList();
 
         Assert.That(all, Has.Count.GreaterThan(15));
         Assert.That(
             string.Join(
                 '\n', all.Where(one => LifeBugs.Find(KnownIssueFile.ShippedIssues, one.Life, one.Violation) is null)),
+            Is.Empty);
+    }
+
+    [Test]
+    public void A_recorded_halt_is_U_56_only_if_a_call_caused_it()
+    {
+        var halts = Recorded.Select(text => (text, Row: Rows.GetValueOrDefault(RecordedGuards.Translate(text))))
+            .Where(one => one.Row is { Life.IsPair: false }
+                && RecordedGuards.Matches(one.text, "(who|epoch|key|size|dek)="))
+            .SelectMany(one => RecordedGuards.ListOutcomes(one.text, one.Row!), (one, step) => (one.text, step))
+            .Where(one => one.step.Outcome.HasExit).ToList();
+        var issue = KnownIssueFile.ShippedIssues.Single(one => one.Id == "U-56");
+
+        Assert.That(halts, Has.Count.GreaterThan(40));
+        Assert.That(
+            halts.Where(one => LifeBugs.Shows(issue, one.step.Life, one.step.Outcome)
+                == RecordedGuards.Matches(one.text, "torn|n2 short|n1 twin|call add who=twin|start rotating"))
+                .Select(one => $"{one.step.Life}: {one.step.Outcome.Exit}"),
             Is.Empty);
     }
 

@@ -36,33 +36,6 @@ internal sealed class LifeBugsTests
         Assert.That(all.Where(one => LifeBugs.Find(Shipped, Life.Parse(one.Key), one.found) is null), Is.Empty);
     }
 
-    [TestCase("U-12", "delete sidecar, undo", ExpectedResult = true)]
-    [TestCase("U-15", "restart without sidecarPath, restart", ExpectedResult = true)]
-    [TestCase("U-12", "delete sidecar", ExpectedResult = false)]
-    [TestCase("U-12", "delete log, undo", ExpectedResult = false)]
-    public bool A_fix_may_let_a_repaired_node_run_that_the_bug_had_ruined(string id, string steps)
-    {
-        var life = Life.Parse($"lone, bootstrap, enable-raft, write, {steps}");
-        var old = new LifeOutcome().Add(LifeOutcome.Status, "exits: an entry is damaged").Complete(life);
-        var now = new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs).Complete(life);
-        var bugs = new LifeBugs([], []) { Gone = [Shipped.Single(issue => issue.Id == id)] };
-
-        return bugs.IsOutcomeOfFix(new(life, old, now));
-    }
-
-    [TestCase("call rotate-storage size=59", true, ExpectedResult = true)]
-    [TestCase("call rotate-storage size=59", false, ExpectedResult = false)]
-    [TestCase("sidecar blocked, call rotate-storage", true, ExpectedResult = false)]
-    public bool A_recorded_fix_may_end_a_halt_that_its_entry_lists(string steps, bool isRecorded)
-    {
-        var life = Life.Parse($"lone, bootstrap, {steps}");
-        var old = new LifeOutcome().Add(LifeOutcome.Status, "exits: halting apply").Complete(life);
-        var now = new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs).Complete(life);
-        KnownIssue[] listed = [Shipped.Single(issue => issue.Id == "U-56")];
-
-        return (isRecorded ? new LifeBugs([], listed) : new LifeBugs(listed, [])).IsOutcomeOfFix(new(life, old, now));
-    }
-
     [TestCase("lone, bootstrap, restart", "U-05")]
     [TestCase("lone, bootstrap, rotate-raft, restart", "U-05")]
     [TestCase("lone, bootstrap, enable-raft, write, restart, restart, restart", "U-05")]

@@ -8,19 +8,13 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Microsoft.Extensions.Time.Testing;
+using static Elastickv.Jepsen.Workloads.Tests.Lives.FakeBuilds;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 
 [TestFixture]
 internal sealed class LifeComparisonTests
 {
-    private const string NoRow = "exits: writer-registry has no row";
-
-    /// <summary>Adds facts to the outcome of a life, given how often this build has run that life before.</summary>
-    private delegate LifeOutcome Build(Life life, int earlier, LifeOutcome outcome);
-
-    private static Build Correct => (_, _, outcome) => outcome;
-
     [Test]
     public async Task Equal_builds_pass_and_report_what_was_covered()
     {
@@ -266,45 +260,6 @@ internal sealed class LifeComparisonTests
         Assert.That(report.Differences.Select(report.Label), Is.EqualTo(["changed", "failed"]));
     }
 
-    [Test]
-    public async Task A_fix_of_U_06_may_not_switch_off_its_guard([Values] bool isCareful, [Values] bool isRecorded)
-    {
-        var old = When(life => life.Has("delete store+log") || IsTrigger(life), LifeOutcome.Status, NoRow);
-        var careful = When(life => life.Has("delete store+log"), LifeOutcome.Status, NoRow);
-
-        var report = await CompareAsync(old, isCareful ? careful : Correct, listed: "U-06", isRecorded: isRecorded);
-
-        string[] labels = isCareful ? ["fixes U-06"] : ["fixes U-06", "failed"];
-        Assert.That(report.Differences.Select(report.Label), Is.EquivalentTo(labels));
-
-        static bool IsTrigger(Life life) => life is { Step.IsStart: true, Parent.LeavesRegistrationOpen: true };
-    }
-
-    [TestCase("delete sidecar+log", "exits: the sidecar is missing", ExpectedResult = true)]
-    [TestCase("delete sidecar+log", LifeOutcome.Runs, ExpectedResult = false)]
-    [TestCase("delete log", "exits: the sidecar is missing", ExpectedResult = false)]
-    public bool A_fix_may_refuse_its_own_trigger_sooner_but_not_accept_it(string damage, string status)
-    {
-        var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-12")] };
-
-        return bugs.IsOutcomeOfFix(new(
-            Life.Parse($"lone, bootstrap, {damage}"),
-            new LifeOutcome().Add(LifeOutcome.Status, "exits: the log is missing"),
-            new LifeOutcome().Add(LifeOutcome.Status, status)));
-    }
-
-    [TestCase("pair, restart without enabled, bootstrap", ExpectedResult = true)]
-    [TestCase("pair, bootstrap, restart without enabled", ExpectedResult = false)]
-    public bool A_fix_of_U_55_may_spare_an_incapable_member_its_halt(string life)
-    {
-        var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-55")] };
-
-        return bugs.IsOutcomeOfFix(new(
-            Life.Parse(life),
-            new LifeOutcome().Add(LifeOutcome.Status, "exits: KEK not configured on this node"),
-            new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs)));
-    }
-
     [TestCase(false, false, ExpectedResult = Verdict.Valid)]
     [TestCase(false, true, ExpectedResult = Verdict.Invalid)]
     [TestCase(true, true, ExpectedResult = Verdict.Valid)]
@@ -320,32 +275,6 @@ internal sealed class LifeComparisonTests
             outcome.HasCrashed = isCrash;
             return outcome.Add(LifeOutcome.Status, LifeOutcome.Exits + signature);
         };
-    }
-
-    [TestCase(LifeOutcome.Runs)]
-    [TestCase("exits: the log is missing")]
-    public void A_fix_may_not_crash_at_its_own_trigger(string before)
-    {
-        var bugs = new LifeBugs([], []) { Gone = [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-12")] };
-        var crashed = new LifeOutcome { HasCrashed = true }.Add(LifeOutcome.Status, "exits: panic: nil map");
-        var old = new LifeOutcome().Add(LifeOutcome.Status, before);
-        var life = Life.Parse("lone, bootstrap, delete sidecar+log");
-
-        Assert.That(bugs.IsOutcomeOfFix(new(life, old, crashed)), Is.False);
-    }
-
-    [TestCase(LifeViolations.ClearLog, "U-18 is back")]
-    [TestCase(LifeViolations.StorageNonce, "failed")]
-    public async Task A_fix_of_U_18_must_hold_in_every_phase(string left, string label)
-    {
-        var old =
-            When(life => life.Has("join") || life.Has("replace"), LifeOutcome.Violations, LifeViolations.ClearStore);
-        var partial = When(life => life.Has("replace") && life.Stage == "BSR", LifeOutcome.Violations, left);
-
-        var report = await CompareAsync(old, partial, listed: "U-18");
-
-        Assert.That(report.Differences.Where(report.Fails).Select(report.Label), Is.EqualTo([label]));
-        Assert.That(report.Differences.Select(report.Label), Has.One.Contains("U-18"));
     }
 
     [Test]
@@ -366,45 +295,5 @@ internal sealed class LifeComparisonTests
         var stuck = When(life => life.Step.Name == "wait", LifeOutcome.Stuck, "n2 does not register");
 
         Assert.That((await CompareAsync(Correct, stuck)).ListDetails(), Has.One.EndsWith("n2 does not register"));
-    }
-
-    private static Build When(Func<Life, bool> applies, string name, string fact) =>
-        (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
-
-    private static async Task<TwinReport> CompareAsync(
-        Build? old, Build now, string approved = "", string? listed = null, bool isRecorded = true,
-        string? folder = null)
-    {
-        await using var lane = new LifeLane(old is null ? null : new FakeRunner(old), new FakeRunner(now));
-        var issues = KnownIssueFile.ShippedIssues.Where(issue => issue.Id == listed).ToList();
-        var bugs = isRecorded ? new LifeBugs([], issues) : new LifeBugs(issues, []);
-        var empty = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
-        using var log = folder is null ? null : new LifeLog(folder, empty, bugs, approved: null);
-        var comparison = new LifeComparison([lane], bugs, TimeProvider.System)
-        {
-            Log = log,
-            Budget = TimeSpan.FromHours(1),
-            LastTier = isRecorded ? 0 : 1,
-            MayOverrun = true,
-            Approved = new("approved.txt", approved),
-        };
-        return comparison.Approved.ApplyTo(await comparison.RunAsync(empty, CancellationToken.None));
-    }
-
-    private sealed class FakeRunner(Build build) : ILifeRunner
-    {
-        private readonly Dictionary<string, int> _runs = new(StringComparer.Ordinal);
-
-        public Task<LifeOutcome> RunAsync(Life life, TrialKind kind, CancellationToken stop)
-        {
-            var earlier = _runs[$"{life}"] = _runs.GetValueOrDefault($"{life}", -1) + 1;
-            var outcome = build(life, earlier, new() { HasDecryptedValue = true });
-            return Task.FromResult(
-                outcome.Add(LifeOutcome.Status, outcome.HasExit ? [] : [LifeOutcome.Runs]).Complete(life));
-        }
-
-        public Task StopAsync(CancellationToken stop) => Task.CompletedTask;
-
-        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }
 }

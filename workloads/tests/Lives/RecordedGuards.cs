@@ -55,7 +55,7 @@ internal static class RecordedGuards
         Regex.IsMatch(text, pattern, RegexOptions.None, TimeSpan.FromMinutes(1));
 
     /// <summary>Lists what the checks of lives would report for each recorded step of a lone node's case.</summary>
-    public static IEnumerable<(Life Life, string Violation)> ListViolations(string text, GuardCase row)
+    public static IEnumerable<(Life Life, LifeOutcome Outcome)> ListOutcomes(string text, GuardCase row)
     {
         var (steps, at, cutovers) = (text.Split(", "), 0, row.Phase.Stage);
         foreach (var (step, seen) in Cases[text])
@@ -66,8 +66,7 @@ internal static class RecordedGuards
             cutovers += !seen.StartsWith("OK", StringComparison.Ordinal) ? ""
                 : step.Contains("enable-storage", StringComparison.Ordinal) ? "S"
                 : step.Contains("enable-raft", StringComparison.Ordinal) ? "R" : "";
-            foreach (var violation in Describe(step, seen, cutovers).Complete(life)[LifeOutcome.Violations])
-                yield return (life, violation);
+            yield return (life, Describe(step, seen, cutovers).Complete(life));
         }
     }
 
