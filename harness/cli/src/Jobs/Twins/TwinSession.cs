@@ -123,7 +123,10 @@ internal sealed class TwinSession(
             Added = _added,
             Progress = Print,
         };
-        var sendRest = await comparison.BeginAsync(empty, request.Duration, stop);
+        var beginning = comparison.BeginAsync(empty, request.Duration, stop);
+        if (await ExplainFailedSetupAsync(beginning, stored, stop) is { } failedAgain)
+            return failedAgain;
+        var sendRest = await beginning;
         var isBeside = LifeSession.LeavesRoom(request);
         if (isBeside)
             admin = CompareAdminAsync(empty, stored, request.LivesDuration + request.Duration, stop);
@@ -142,8 +145,8 @@ internal sealed class TwinSession(
     }
 
     /// <summary>
-    /// If a cluster cannot be started or encrypted, runs the lives to find the step that broke. Returns their report
-    /// if they prove a failure, and otherwise null.
+    /// If a cluster cannot be started or encrypted, at first or when it is replaced, runs the lives to find the step
+    /// that broke. Returns their report if they prove a failure, and otherwise null.
     /// </summary>
     private async Task<TwinReport?> ExplainFailedSetupAsync(Task opening, StoredAnswers? stored, CancellationToken stop)
     {
