@@ -58,7 +58,7 @@ public static class CampaignConclusion
 
     /// <summary>
     /// Formats problems within a line budget. The first always includes details; others of its severity if space
-    /// allows.
+    /// allows. Lesser ones are mostly only counted, since a failure leaves many runs without a result.
     /// </summary>
     private static List<string> ListProblems(List<ReportItem> problems, int room)
     {
@@ -66,7 +66,7 @@ public static class CampaignConclusion
         foreach (var (index, item) in problems.Index())
         {
             var (left, details) = (problems.Count - index, item.ListDetails().ToList());
-            if (index >= MinTitles && left > 1 && lines.Count + 1 >= room)
+            if (index >= MinTitles && left > 1 && (lines.Count + 1 >= room || item.Tone < problems[0].Tone))
                 return [.. lines, $"... and {left} more in the report"];
             var isDetailed = index == 0
                 || (item.Tone == problems[0].Tone && lines.Count + details.Count + left <= room);

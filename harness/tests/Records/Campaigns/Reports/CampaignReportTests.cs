@@ -60,6 +60,9 @@ internal sealed class CampaignReportTests
         Assert.That(lines[^1], Does.StartWith($"INVALID: {causes} new cause").And.Contain($"60 runs ({causes} invalid"));
         Assert.That(
             lines.Any(line => line.StartsWith($"{causes}. ", StringComparison.Ordinal)), Is.EqualTo(causes < 40));
+        Assert.That(
+            lines.Count(line => line.StartsWith("Unknown: ", StringComparison.Ordinal)),
+            Is.EqualTo(causes == 1 ? 3 : 0));
     }
 
     [Test]
