@@ -16,9 +16,13 @@ internal static class PlantedData
     public static DiskEdit Rows { get; } = new((state, _) =>
     {
         var active = DecodedDisk.ReadSidecar(state.Subject)?.ActiveStorage ?? 0;
-        return state.Audit.FindKey(active) is null || state.Audit.FindKey(1) is null
-            ? state with { Lacks = "the storage key 1" }
-            : Store(state, EditedRows.Create(active, 1, id => state.Audit.FindKey(id)!)) with { HasEditedRows = true };
+        if (state.Audit.FindKey(active) is null || state.Audit.FindKey(1) is null)
+            return state with { Lacks = "the storage key 1" };
+        var prefix = state.Audit.Written is [var first, ..]
+            ? EditedRows.FindPrefix(state.Audit.Add(state.Images).Disk.Rows.Select(row => row.Key), first.Key)
+            : [];
+        var rows = EditedRows.Create(prefix, active, 1, id => state.Audit.FindKey(id)!);
+        return Store(state, rows) with { HasEditedRows = true };
     })
     {
         Causes = LifeViolations.Undecryptable,

@@ -96,6 +96,14 @@ internal sealed class LifeClient(StepContext step)
             var get = new RawGetRequest { Key = ByteString.CopyFromUtf8(key) };
             var call = port.CallAsync("/RawKV/RawGet", get, RawGetResponse.Parser, step.Timeout, step.Stop);
             await AddAsync("RawGet", call, reply => reply.Value.Length);
+
+            // The first row is intact. A node that does not find it has not seen the others either.
+            if (at == 0 && call.IsCompletedSuccessfully && (await call).Value.IsEmpty)
+            {
+                step.Lack("a store in which rows can be planted");
+                return;
+            }
+
             foreach (var (way, field) in scans)
             {
                 var range = RawScanAtRequest.Parser.ParseFrom(field);

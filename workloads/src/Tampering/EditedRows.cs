@@ -24,14 +24,26 @@ internal static class EditedRows
     /// <summary>Returns the client's key of a row. No other key begins with it.</summary>
     public static string NameKey(int row) => $"q{row:00}a";
 
+    /// <summary>Returns what a build puts before a client's key in a row's key. elastickv puts nothing there.</summary>
+    /// <param name="stored">The keys in its store, without their timestamps.</param>
+    /// <param name="written">A key that a client has written.</param>
+    public static byte[] FindPrefix(IEnumerable<byte[]> stored, string written) => stored
+        .Select(key => Encoding.Latin1.GetString(key))
+        .Where(key => key.EndsWith(written, StringComparison.Ordinal))
+        .Select(key => Encoding.Latin1.GetBytes(key[..^written.Length]))
+        .MinBy(prefix => prefix.Length) ?? [];
+
     /// <param name="active">The id of the active storage key.</param>
     /// <param name="old">The id of the first storage key.</param>
     /// <param name="findKey">Returns the unwrapped key with an id.</param>
-    public static List<(byte[] Key, byte[]? Value)> Create(uint active, uint old, Func<uint, byte[]> findKey) =>
+    public static List<(byte[] Key, byte[]? Value)> Create(
+        byte[] keyPrefix, uint active, uint old, Func<uint, byte[]> findKey) =>
     [
         .. Names.Select(name => name.Split('+')).Select((words, at) =>
         {
-            byte[] key = [.. Encoding.ASCII.GetBytes(NameKey(at)), .. ByteEdit.ToBigEndian(~Timestamp, sizeof(ulong))];
+            byte[] key =
+                [.. keyPrefix,
+                    .. Encoding.ASCII.GetBytes(NameKey(at)), .. ByteEdit.ToBigEndian(~Timestamp, sizeof(ulong))];
             byte[] header = [RowHeader.SealedLive, 0, 0, 0, 0, 0, 0, 0, (byte)(words[0] == "expiring" ? 127 : 0)];
             var (id, bound) = (words[0] == "old-key" ? old : active, words[0] == "moved" ? [.. key[..^1], 0] : key);
             var envelope = Forgeries.Seal(
