@@ -90,7 +90,7 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             Violation = IsViolation ? Fact : null,
             Expected = IsViolation && IsAdded ? LifeViolations.DescribeExpected(Fact) : null,
             Actual = IsViolation && IsAdded ? $"on {NameNode()}, {LifeViolations.Describe(Fact)}" : null,
-            Evidence = IsViolation && !IsAdded ? [] : Trial.Candidate.Evidence.Lines,
+            Evidence = IsViolation && !IsAdded ? [] : [.. QuoteBase(), .. Trial.Candidate.Evidence.Lines],
             Wrong = wrong,
             MayBeIntended = wrong is NeedsApproval or StoredNeedsApproval,
             Returns = Returns,
@@ -98,6 +98,11 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
             Reproduction = FormatFile(),
         };
     }
+
+    /// <summary>Quotes why the base's node exited, since the signature of an error leaves out most of it.</summary>
+    private IEnumerable<string> QuoteBase() => !IsViolation && Trial.Base is { HasExit: true } old
+        ? old.Evidence.Lines.Select(line => $"the base's {line}")
+        : [];
 
     private string NameNode() => Trial.Candidate.Nodes is [var first, ..] nodes
         ? (Fact.StartsWith(LifeViolations.PeerStops, StringComparison.Ordinal) ? first : nodes[^1]).Id
@@ -114,15 +119,15 @@ internal sealed partial record LifeChange(LifeTrial Trial, string Field, string 
         LifeOutcome.Status when Trial is { Base.Exit: not null, Candidate.Exit: not null } =>
             ("a node is refused for another reason", null),
         LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck when IsAdded && !Trial.Life.Step.IsStart =>
-            ($"{Trial.Life.Step.Verb} now stops or stalls a node", "the base's node kept running"),
+            ($"{Trial.Life.Step.Subject} now stops or stalls a node", "the base's node kept running"),
         LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck => IsAdded
             ? ("a node stops or stalls that ran before", NeedsApproval)
             : ("a node runs that stopped or stalled before", null),
         LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old
             && old.IsRefused != Trial.Candidate.IsRefused =>
-            ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}",
+            ($"{Trial.Life.Step.Subject} is now {(old.IsRefused ? "accepted" : "refused")}",
                 old.IsRefused ? "a guard no longer refuses this call" : NeedsApproval),
-        LifeOutcome.Answer => ($"{Trial.Life.Step.Verb} answers differently", null),
+        LifeOutcome.Answer => ($"{Trial.Life.Step.Subject} answers differently", null),
         LifeOutcome.Report =>
             ("admin queries report a different encryption state", NeedsApproval),
         LifeOutcome.Leftovers => ("a node that exits leaves other files or another exit code", null),

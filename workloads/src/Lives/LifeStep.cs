@@ -17,6 +17,9 @@ internal sealed record LifeStep(string Name, string Meaning, ClusterStep Action,
 
     public string Verb => Words[0];
 
+    /// <summary>The word that names this step in a cause: the call that it makes, or else its verb.</summary>
+    public string Subject => Words.SkipWhile(word => word != "call").ElementAtOrDefault(1) ?? Verb;
+
     /// <summary>The start that this step makes from copies of the nodes' files; null if it makes none.</summary>
     public ClusterStep.Restart? Start => ((Action as ClusterStep.Hindered)?.Inner ?? Action) as ClusterStep.Restart;
 

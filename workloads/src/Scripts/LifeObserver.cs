@@ -103,7 +103,9 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
             // The log of a node that has exited ends with a stack trace.
             _outcome.Evidence.AddLog(
                 node.Id,
-                node.Exit is { } exit ? [ExitWatcher.ReadError(exit).Text] : log.TakeLast(LifeEvidence.LogLines));
+                node.Exit is { } exit
+                    ? [ExitWatcher.ReadError(exit).Text]
+                    : node.SkipOldLines(log).TakeLast(LifeEvidence.LogLines));
         }
 
         _outcome.Files = [.. files];

@@ -21,6 +21,11 @@ internal sealed class ScriptedNode(INode node)
     private bool _hasAnswered;
     private StartChange? _flags = new();
 
+    /// <summary>
+    /// The last log line before the latest start. Lines can be equal, so it is found by its identity.
+    /// </summary>
+    private string? _lastOldLine;
+
     public INode Node => node;
 
     public string Id { get; private set; } = node.Id;
@@ -78,6 +83,7 @@ internal sealed class ScriptedNode(INode node)
             if (change != _flags)
                 await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
             restored?.Invoke();
+            _lastOldLine = await node.ReadLogTailAsync(1, stop) is [var line] ? line : null;
             await node.StartAsync(precedesLeader ? HeadStart : StartTimeout, stop);
             (Id, IsInUse, IsDown) = (change.Id ?? node.Id, true, false);
         }
@@ -130,6 +136,10 @@ internal sealed class ScriptedNode(INode node)
         stop.ThrowIfCancellationRequested();
         return exchange is RespExchange.Answered answered ? answered.Replies : [];
     }
+
+    /// <summary>Leaves out the log lines of earlier starts, most of which belong to other lives.</summary>
+    public IEnumerable<string> SkipOldLines(IEnumerable<string> log) =>
+        log.Reverse().TakeWhile(line => !ReferenceEquals(line, _lastOldLine)).Reverse();
 
     /// <summary>Returns null if the sidecar is missing, invalid or no regular file.</summary>
     public async Task<Sidecar?> ReadSidecarAsync(CancellationToken stop)

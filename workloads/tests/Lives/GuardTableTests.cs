@@ -75,6 +75,11 @@ internal sealed class GuardTableTests
         GuardTable.Cases.Select(one => $"{Life.Parse($"{one.Life}")}"),
         Is.EqualTo(Rows.Values.Select(one => $"{one.Life}")));
 
+    [TestCase("call add who=n2", ExpectedResult = "add")]
+    [TestCase("no-space call rotate-raft", ExpectedResult = "rotate-raft")]
+    [TestCase("bootstrap other-ids", ExpectedResult = "bootstrap")]
+    public string A_cause_names_the_call_of_a_step(string step) => LifeSteps.Find(step).Subject;
+
     [TestCase("BSR, kek missing, start", ExpectedResult = true)]
     [TestCase("BSR, kek link, start", ExpectedResult = false)]
     [TestCase("BSR, sidecar loop, start, repair", ExpectedResult = false)]

@@ -232,6 +232,22 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
+    public async Task A_lost_guard_is_shown_with_the_refusal_of_the_base()
+    {
+        var report = await CompareAsync(Refuse, Correct);
+
+        Assert.That(report.ListDetails(), Has.One.EndsWith("the base's log of n1: the log is missing (3 files)"));
+
+        static LifeOutcome Refuse(Life life, int earlier, LifeOutcome outcome)
+        {
+            if (life.Step.Name != "delete log")
+                return outcome;
+            outcome.Evidence.AddLog("n1", ["the log is missing (3 files)"]);
+            return outcome.Add(LifeOutcome.Status, "exits: the log is missing");
+        }
+    }
+
+    [Test]
     public async Task A_new_refusal_or_halt_of_a_damaged_node_needs_an_approval(
         [Values("restart", "write")] string verb)
     {

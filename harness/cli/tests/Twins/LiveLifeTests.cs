@@ -65,7 +65,7 @@ internal sealed class LiveLifeTests
     [TestCase("B, start, sidecar blocked, call rotate-raft", Driver.Docker, "exits: ")]
     [TestCase("B, start, sidecar blocked, call rotate-raft, repair", Driver.Process, "active: key 1 and key 9")]
     [TestCase("BSR, read 1 torn start", Driver.Process, "exits: .*sidecar")]
-    [TestCase("BS, rows, start", Driver.Process, "\"reads\"")]
+    [TestCase("BS, rows, start", Driver.Process, "byte 0 3: Unknown.*intact: 6 bytes")]
     public async Task A_guard_fires(string text, Driver driver, string expected)
     {
         using var engine = driver == Driver.Docker ? await RealEngine.ConnectAsync() : null;
@@ -92,6 +92,7 @@ internal sealed class LiveLifeTests
         var outcome = await runner.RunAsync(life, TrialKind.Replay, CancellationToken.None);
 
         Assert.That(outcome.Evidence.Lines, Has.One.Match("^RawGet r.3: .*key").And.Some.StartsWith("log of n1: "));
+        Assert.That(outcome.Evidence.Lines, Has.One.Contains("serves Raft and gRPC"), "only the last start is quoted");
     }
 
     [Test]
