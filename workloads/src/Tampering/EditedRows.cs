@@ -41,9 +41,8 @@ internal static class EditedRows
     [
         .. Names.Select(name => name.Split('+')).Select((words, at) =>
         {
-            byte[] key =
-                [.. keyPrefix,
-                    .. Encoding.ASCII.GetBytes(NameKey(at)), .. ByteEdit.ToBigEndian(~Timestamp, sizeof(ulong))];
+            var version = ByteEdit.ToBigEndian(~Timestamp, sizeof(ulong));
+            byte[] key = [.. keyPrefix, .. Encoding.ASCII.GetBytes(NameKey(at)), .. version];
             byte[] header = [RowHeader.SealedLive, 0, 0, 0, 0, 0, 0, 0, (byte)(words[0] == "expiring" ? 127 : 0)];
             var (id, bound) = (words[0] == "old-key" ? old : active, words[0] == "moved" ? [.. key[..^1], 0] : key);
             var envelope = Forgeries.Seal(

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
-using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Microsoft.Extensions.Time.Testing;

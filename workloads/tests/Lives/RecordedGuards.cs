@@ -54,7 +54,7 @@ internal static class RecordedGuards
     public static bool Matches(string text, string pattern) =>
         Regex.IsMatch(text, pattern, RegexOptions.None, TimeSpan.FromMinutes(1));
 
-    /// <summary>Lists what the checks of lives would report for each recorded step of a lone node's case.</summary>
+    /// <summary>Lists the outcome that a life would have at each recorded step of a lone node's case.</summary>
     public static IEnumerable<(Life Life, LifeOutcome Outcome)> ListOutcomes(string text, GuardCase row)
     {
         var (steps, at, cutovers) = (text.Split(", "), 0, row.Phase.Stage);

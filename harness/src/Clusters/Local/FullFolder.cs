@@ -44,9 +44,12 @@ internal sealed class FullFolder : IDisposable
     /// <summary>Moves the folder's files there, and uses up the rest of the space.</summary>
     public void Fill()
     {
+        var filler = Path.Combine(_mount, "filler");
         Directory.Move(_folder, Original);
-        _filler = new(Path.Combine(_mount, "filler"), FileMode.CreateNew, FileAccess.Write, FileShare.Delete, 0);
-        File.Delete(_filler.Name);
+
+        // The file keeps its blocks while it is open, and the node does not see it.
+        _filler = new(filler, FileMode.CreateNew, FileAccess.Write, FileShare.Delete, bufferSize: 0);
+        File.Delete(filler);
         MoveFiles(Original, _mount);
         Directory.CreateSymbolicLink(_folder, _mount);
         try
