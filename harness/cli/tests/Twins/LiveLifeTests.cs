@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
@@ -78,6 +79,8 @@ internal sealed class LiveLifeTests
             TrialKind.First,
             CancellationToken.None);
 
+        if (text.Contains("no-space", StringComparison.Ordinal) && !await CanMountAsync(disks.Path))
+            Assert.Ignore("This user cannot create user namespaces");
         Assert.That($"{outcome}", Does.Match($"(?i){expected}"));
         Assert.That(outcome[LifeOutcome.Violations], Is.Empty);
     }
@@ -142,5 +145,18 @@ internal sealed class LiveLifeTests
 
         Assert.That(outcome[LifeOutcome.Status], Is.EqualTo([LifeOutcome.Runs]));
         Assert.That(outcome[LifeOutcome.Violations].SingleOrDefault(), Is.EqualTo(violation));
+    }
+
+    private static async Task<bool> CanMountAsync(string folder)
+    {
+        try
+        {
+            using var full = await FullFolder.MountAsync(folder, CancellationToken.None);
+            return true;
+        }
+        catch (NotSupportedException)
+        {
+            return false;
+        }
     }
 }
