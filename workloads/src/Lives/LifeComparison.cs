@@ -15,6 +15,9 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 {
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(15), ProgressPause = TimeSpan.FromSeconds(30);
 
+    /// <summary>The usual time of tier 0, the known bugs' lives and the guard cases, on two cores.</summary>
+    private static readonly TimeSpan UsualMinimum = TimeSpan.FromMinutes(4);
+
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
     private int _steps, _equal, _decrypted, _longest, _tier, _cases, _skippedCases;
@@ -48,6 +51,10 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     public Action<TwinDifference>? Proven { get; init; }
 
     public int Steps => _steps;
+
+    /// <summary>Returns the time to announce. It exceeds a short budget if the required lives may overrun it.</summary>
+    public static TimeSpan Estimate(TimeSpan budget, bool mayOverrun) =>
+        mayOverrun && budget > TimeSpan.Zero && budget < UsualMinimum ? UsualMinimum : budget;
 
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
     public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
@@ -161,7 +168,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             return $"{_cases} of {Guards.Count} guard cases, {Format(rest)} left";
         }
 
-        var left = Budget - time.GetElapsedTime(_began);
+        var left = Estimate(Budget, MayOverrun && !_hasRunListed) - time.GetElapsedTime(_began);
         return $"{_steps} steps, now in tier {_tier}{(left > TimeSpan.Zero ? $", {Format(left)} left" : "")}";
 
         static string Format(TimeSpan span) =>

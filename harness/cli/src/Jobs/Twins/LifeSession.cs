@@ -62,7 +62,7 @@ internal static class LifeSession
         {
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
-            MayOverrun = request.Duration >= TwinRequest.MinFullDuration,
+            MayOverrun = request.LivesMayOverrun,
             Guards = [.. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly)],
             GuardTime = request.Node.Driver == RunSubject.DockerDriver ? ContainerGuardTime : null,
             Log = log,
@@ -71,7 +71,7 @@ internal static class LifeSession
             Proven = request.Proven,
         };
         print($"{LifeChange.Protocol}: sequences of admin calls, restarts and damage, "
-            + $"for {(int)comparison.Budget.TotalSeconds} s");
+            + $"for about {(int)request.ExpectedLivesDuration.TotalSeconds} s");
         try
         {
             return await comparison.RunAsync(empty, stop);

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -75,10 +76,15 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
         : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
         : TimeSpan.Zero;
 
-    /// <summary>The time of lives and requests together. Sending all requests takes their overtime too.</summary>
+    /// <inheritdoc cref="LifeComparison.MayOverrun"/>
+    public bool LivesMayOverrun => Duration >= MinFullDuration;
+
+    public TimeSpan ExpectedLivesDuration => LifeComparison.Estimate(LivesDuration, LivesMayOverrun);
+
+    /// <summary>The time of lives and requests together, with the overtime that each usually takes.</summary>
     public TimeSpan ExpectedDuration => Tables is []
-        ? Duration
-        : LivesDuration + Duration + (SendsAll ? TwinComparison.MaxOvertime : TimeSpan.Zero);
+        ? ExpectedLivesDuration
+        : ExpectedLivesDuration + Duration + (SendsAll ? TwinComparison.MaxOvertime : TimeSpan.Zero);
 
     /// <summary>The writer for warnings, which are shown even if progress is not; null for that of progress.</summary>
     public TextWriter? Warnings { get; init; }
