@@ -12,6 +12,8 @@ namespace Elastickv.Jepsen.Workloads.Tests.Twins;
 [TestFixture]
 internal sealed class CorrectedRepliesTests
 {
+    private const string Yes = "capable: True", No = "capable: False";
+
     private const string Capable = """{"body":{"encryption_capable":true,"full_node_id":626980046172116160}}""";
     private const string Incapable = """{"body":{"full_node_id":626980046172116160}}""", Empty = """{"body":{}}""";
 
@@ -45,12 +47,18 @@ internal sealed class CorrectedRepliesTests
         return string.Join(", ", report.Differences.Select(one => one.MayBeIntended ? report.Label(one) : "wrong"));
     }
 
-    [TestCase("lone, bootstrap, restart", "epoch 0", "epoch 1", ExpectedResult = true)]
-    [TestCase("lone, bootstrap, restart", "epoch 1", "epoch 2", ExpectedResult = false)]
-    [TestCase("lone, bootstrap", "epoch 0", "epoch 1", ExpectedResult = false)]
-    public bool A_fix_of_U_68_corrects_the_epoch_in_lives(string life, string old, string now)
+    [TestCase("U-68", "lone, bootstrap, restart", "epoch 0", "epoch 1", ExpectedResult = true)]
+    [TestCase("U-68", "lone, bootstrap, restart", "epoch 1", "epoch 2", ExpectedResult = false)]
+    [TestCase("U-68", "lone, bootstrap", "epoch 0", "epoch 1", ExpectedResult = false)]
+    [TestCase("U-55", "lone, stop, sidecar no-folder, start disabled", Yes, No, ExpectedResult = true)]
+    [TestCase("U-55", "lone, write, stop, start rotating disabled no-kek", Yes, No, ExpectedResult = true)]
+    [TestCase("U-55", "lone, bootstrap, delete sidecar without enabled", Yes, No, ExpectedResult = true)]
+    [TestCase("U-55", "lone, stop, start disabled", No, Yes, ExpectedResult = false)]
+    [TestCase("U-55", "lone, stop, start disabled, start", Yes, No, ExpectedResult = false)]
+    [TestCase("U-55", "lone, stop, sidecar no-folder, start", Yes, No, ExpectedResult = false)]
+    public bool A_fix_corrects_what_a_life_reports(string id, string life, string old, string now)
     {
-        var bugs = new LifeBugs([], [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-68")]);
+        var bugs = new LifeBugs([], [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == id)]);
 
         return bugs.IsCorrected(LifeChange.ListDifferences(new(Life.Parse(life), Report(old), Report(now))).Single());
 
