@@ -30,7 +30,10 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     public int LastTier { get; init; } = LifeExplorer.Tiers - 1;
 
-    /// <summary>Whether tier 0, the known bugs' lives and the guard cases may overrun the time budget.</summary>
+    /// <summary>
+    /// Whether tier 0, the known bugs' lives and the guard cases may overrun the time budget, until a violation is
+    /// found. They go on after other failures, so that one comparison lists the changes to approve.
+    /// </summary>
     public bool MayOverrun { get; init; }
 
     public IReadOnlyList<GuardCase> Guards { get; init; } = [];
@@ -200,7 +203,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     private bool IsOver()
     {
-        var mayOverrun = MayOverrun && !_hasRunListed && _replays.Failures == 0
+        var mayOverrun = MayOverrun && !_hasRunListed && !_replays.HasViolation
             && !(_casesBegan is { } began && time.GetElapsedTime(began) >= GuardTime);
         return _replays.IsFull || time.GetElapsedTime(_began) >= (mayOverrun ? Budget + MaxOvertime : Budget);
     }

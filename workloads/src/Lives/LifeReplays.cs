@@ -12,13 +12,18 @@ internal sealed class LifeReplays(LifeFindings findings, Action<LifeTrial> recor
     private const int MaxFailures = 5;
 
     private readonly HashSet<string> _tried = new(StringComparer.Ordinal), _allowed = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, bool> _failed = new(StringComparer.Ordinal);
     private readonly AsyncLock _confirming = new();
+
+    /// <summary>The kinds of failure that were confirmed, and whether each is a violation.</summary>
+    private readonly ConcurrentDictionary<string, bool> _failed = new(StringComparer.Ordinal);
 
     /// <summary>Is called with each failure, once it is confirmed and shrunk.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
     public int Failures => _failed.Count;
+
+    /// <summary>Whether one of the failures is a violation, which no approval can allow.</summary>
+    public bool HasViolation => _failed.Values.Contains(true);
 
     /// <summary>Whether enough distinct failures were found to end the search.</summary>
     public bool IsFull => Failures >= MaxFailures;
@@ -93,7 +98,7 @@ internal sealed class LifeReplays(LifeFindings findings, Action<LifeTrial> recor
 
         if (List().Find(one => one.Ruling == Ruling.Fails).Change is { } failed)
         {
-            _failed[failed.Kind] = true;
+            _failed[failed.Kind] = failed.IsViolation;
             progress($"FAILED after {life}: {failed.Describe().Cause[(LifeChange.Protocol.Length + 2)..]}");
             await ShrinkAsync(failed, lane, stop);
             Proven?.Invoke(findings.Illustrate(failed));

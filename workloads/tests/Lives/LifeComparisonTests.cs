@@ -144,6 +144,25 @@ internal sealed class LifeComparisonTests
         Assert.That(report.Doubts.Concat(report.NotCompared), Has.One.Contains("guard cases"));
     }
 
+    [TestCase(LifeOutcome.Report, "GetCapability: epoch 7", ExpectedResult = true)]
+    [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore, ExpectedResult = false)]
+    public async Task<bool> Guard_cases_go_on_after_a_change_that_can_be_approved(string field, string fact)
+    {
+        var changed = When(life => life.Has("enable-storage") && life.Has("join"), field, fact);
+        await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(changed));
+        var comparison = new LifeComparison([lane], new([], []), new FakeTimeProvider())
+        {
+            Budget = TimeSpan.Zero,
+            MayOverrun = true,
+            Guards = [.. GuardTable.Cases.Take(3)],
+        };
+
+        var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        return report.Doubts.IsEmpty && report.Notes.Any(note => note.Contains("3 of 3", StringComparison.Ordinal));
+    }
+
     [Test]
     public async Task Stored_lives_are_decided_again_without_a_node()
     {
