@@ -47,6 +47,7 @@ public sealed class StorePageTests : IDisposable
         await _page.GotoAsync(_server.Address.ToString());
         await _page.WaitForFunctionAsync("() => globalThis.store");
         await _page.RouteAsync("**/{api,runs}/**", AnswerLateAsync);
+        await _page.EvaluateAsync(PageRequests.Watch);
     }
 
     /// <summary>What is read from the server comes late, as on a busy machine: a test that does not wait for it fails always, not seldom.</summary>
