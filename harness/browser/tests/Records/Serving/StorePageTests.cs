@@ -145,6 +145,28 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
+    public async Task A_comparison_that_arrives_late_does_not_replace_the_run_chosen_meanwhile()
+    {
+        var (asked, released) = (new TaskCompletionSource(), new TaskCompletionSource());
+        await _page.RouteAsync("**/api/speeds/**", async route =>
+        {
+            asked.TrySetResult();
+            await released.Task;
+            await route.FallbackAsync();
+        });
+        foreach (var key in (string[])["j", "c", "j", "c", "="])
+            await _page.Keyboard.PressAsync(key);
+        await asked.Task;
+        await _page.Keyboard.PressAsync("j");
+        await _page.WaitForSelectorAsync("#details .replay");
+
+        released.SetResult();
+        await _page.EvaluateAsync("settled()");
+
+        Assert.That(await _page.Locator("#details .beside").CountAsync(), Is.Zero);
+    }
+
+    [Test]
     public async Task Keyboard_shortcuts_select_compare_and_filter_runs()
     {
         foreach (var key in (string[])["j", "ArrowDown", "c", "k", "c", "="])

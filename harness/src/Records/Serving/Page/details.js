@@ -18,8 +18,12 @@ export async function readRun(id) {
   return { id, plan, verdict, outcome, subject, card };
 }
 
+/** Counts the selections, so that a slow answer does not replace the details of a later one. */
+let selections = 0;
+
 /** The run that was chosen, or two beside each other. */
 export async function showDetails() {
+  const selection = ++selections;
   const { run, with: other } = state, room = document.getElementById("details");
   room.hidden = !run;
   room.classList.toggle("wide", Boolean(other));
@@ -28,9 +32,11 @@ export async function showDetails() {
   if (other)
     place("details", element("p", { class: "soft" }, "Reading both histories…"));
   const [one, two] = await Promise.all([readRun(run), other ? readRun(other) : null]);
-  // Another one may have been chosen meanwhile.
-  if (run === state.run && other === state.with)
-    place("details", one.plan === null ? [element("p", null, `There is no run ${run} in this store.`), close()] : two ? await comparison(one, two, close()) : about(one));
+  if (selection !== selections)
+    return;
+  const content = one.plan === null ? [element("p", null, `There is no run ${run} in this store.`), close()] : two ? await comparison(one, two, close()) : about(one);
+  if (selection === selections)
+    place("details", content);
 }
 
 const close = () => element("button", { type: "button", class: "quiet", title: "Close (Escape)", onclick: () => show({ run: "", with: "" }) }, "Close");
