@@ -18,6 +18,9 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <summary>The usual time of tier 0, the known bugs' lives and the guard cases, on two cores.</summary>
     private static readonly TimeSpan UsualMinimum = TimeSpan.FromMinutes(4);
 
+    /// <summary>The usual time of tier 0 and the known bugs' lives in containers, on two cores.</summary>
+    private static readonly TimeSpan UsualBeforeLimitedGuards = TimeSpan.FromMinutes(6);
+
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
     private int _steps, _equal, _decrypted, _longest, _tier, _cases, _skippedCases;
@@ -56,8 +59,11 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     public int Steps => _steps;
 
     /// <summary>Returns the time to announce. It exceeds a short budget if the required lives may overrun it.</summary>
-    public static TimeSpan Estimate(TimeSpan budget, bool mayOverrun) =>
-        mayOverrun && budget > TimeSpan.Zero && budget < UsualMinimum ? UsualMinimum : budget;
+    public static TimeSpan Estimate(TimeSpan budget, bool mayOverrun, TimeSpan? guardTime)
+    {
+        var minimum = UsualBeforeLimitedGuards + guardTime ?? UsualMinimum;
+        return mayOverrun && budget > TimeSpan.Zero && budget < minimum ? minimum : budget;
+    }
 
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
     public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
@@ -165,17 +171,19 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     private string DescribeProgress()
     {
-        if (_casesBegan is { } began && _cases > 0 && !_hasRunListed && GuardTime is null)
+        if (_casesBegan is { } began && _cases > 0 && !_hasRunListed)
         {
-            var rest = time.GetElapsedTime(began) * (Guards.Count - _cases) / _cases;
-            return $"{_cases} of {Guards.Count} guard cases, {Format(rest)} left";
+            var spent = time.GetElapsedTime(began);
+            var rest = GuardTime - spent ?? spent * (Guards.Count - _cases) / _cases;
+            return $"{_cases} of {Guards.Count} guard cases{FormatLeft(rest)}";
         }
 
-        var left = Estimate(Budget, MayOverrun && !_hasRunListed) - time.GetElapsedTime(_began);
-        return $"{_steps} steps, now in tier {_tier}{(left > TimeSpan.Zero ? $", {Format(left)} left" : "")}";
+        var left = Estimate(Budget, MayOverrun && !_hasRunListed, GuardTime) - time.GetElapsedTime(_began);
+        return $"{_steps} steps, now in tier {_tier}{FormatLeft(left)}";
 
-        static string Format(TimeSpan span) =>
-            span.TotalSeconds < 90 ? $"{span.TotalSeconds:0} s" : $"{span.TotalMinutes:0} min";
+        static string FormatLeft(TimeSpan span) => span <= TimeSpan.Zero ? ""
+            : span.TotalSeconds < 90 ? $", {span.TotalSeconds:0} s left"
+            : $", {span.TotalMinutes:0} min left";
     }
 
     /// <summary>Assigns jobs to idle workers until none is left. A finished job may create new ones.</summary>

@@ -144,6 +144,29 @@ internal sealed class LifeComparisonTests
         Assert.That(report.Doubts.Concat(report.NotCompared), Has.One.Contains("guard cases"));
     }
 
+    [Test]
+    public async Task Progress_counts_down_the_time_limit_of_guard_cases()
+    {
+        var (time, lines) = (new FakeTimeProvider(), new List<string>());
+        await using var lane = new LifeLane(null, new FakeRunner((life, _, outcome) =>
+        {
+            time.Advance(TimeSpan.FromSeconds(life.Has("stop") ? 5 : 0));
+            return outcome;
+        }));
+        var comparison = new LifeComparison([lane], new([], []), time)
+        {
+            Budget = TimeSpan.FromMinutes(1),
+            MayOverrun = true,
+            Guards = GuardTable.Cases,
+            GuardTime = TimeSpan.FromMinutes(3),
+            Progress = lines.Add,
+        };
+
+        await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
+
+        Assert.That(lines, Has.Some.EndsWith("guard cases, 2 min left").And.Some.Match(@"guard cases, \d+ s left$"));
+    }
+
     [TestCase(LifeOutcome.Report, "GetCapability: epoch 7", ExpectedResult = true)]
     [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore, ExpectedResult = false)]
     public async Task<bool> Guard_cases_go_on_after_a_change_that_can_be_approved(string field, string fact)

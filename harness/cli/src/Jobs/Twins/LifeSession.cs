@@ -21,9 +21,6 @@ internal static class LifeSession
     /// </summary>
     private const int MaxContainerLanes = 3;
 
-    /// <summary>A step in containers takes seconds, so all guard cases would take over half an hour.</summary>
-    private static readonly TimeSpan ContainerGuardTime = TimeSpan.FromMinutes(3);
-
     /// <param name="client">A client that already knows the build's gRPC methods.</param>
     public static LifeRunner CreateRunner(
         RunSubject build, PlanSettings settings, string folder, ReflectiveClient? client = null) =>
@@ -64,7 +61,7 @@ internal static class LifeSession
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,
             Guards = [.. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly)],
-            GuardTime = request.Node.Driver == RunSubject.DockerDriver ? ContainerGuardTime : null,
+            GuardTime = request.GuardTime,
             Log = log,
             Approved = request.Approved,
             Progress = print,

@@ -79,7 +79,13 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <inheritdoc cref="LifeComparison.MayOverrun"/>
     public bool LivesMayOverrun => Duration >= MinFullDuration;
 
-    public TimeSpan ExpectedLivesDuration => LifeComparison.Estimate(LivesDuration, LivesMayOverrun);
+    /// <summary>
+    /// The time limit of guard cases; null for none. A step in containers takes seconds, so all cases would take over
+    /// half an hour there.
+    /// </summary>
+    public TimeSpan? GuardTime => Node.Driver == RunSubject.DockerDriver ? TimeSpan.FromMinutes(3) : null;
+
+    public TimeSpan ExpectedLivesDuration => LifeComparison.Estimate(LivesDuration, LivesMayOverrun, GuardTime);
 
     /// <summary>The time of lives and requests together, with the overtime that each usually takes.</summary>
     public TimeSpan ExpectedDuration => Tables is []
