@@ -3,7 +3,10 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 /// <summary>Presses every control of the page of a store, one of each kind, from each of its views.</summary>
 internal static class ControlPress
 {
-    /// <summary>Takes two runs; answers with the controls that were pressed, and with those at which nothing happened. Needs <see cref="PageRequests.Watch"/>.</summary>
+    /// <summary>
+    /// Takes two runs, and returns the controls that were pressed and those that did nothing. Needs
+    /// <see cref="PageRequests.Watch"/>.
+    /// </summary>
     public const string Script =
         """
         async ([run, other]) => {
@@ -27,7 +30,10 @@ internal static class ControlPress
                 break;
               pressed.add(nameOf(next));
               const before = seen();
-              if (next.target === "_blank" ? !(await fetch(next.href)).ok : (next.click(), await settled(), seen() === before))
+              const isDead = next.target === "_blank"
+                ? !(await fetch(next.href)).ok
+                : (next.click(), await settled(), seen() === before);
+              if (isDead)
                 dead.push(nameOf(next));
             }
           return [[...pressed], dead];
