@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using FieldKind = Google.Protobuf.Reflection.FieldDescriptorProto.Types.Type;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
+using FieldKind = Google.Protobuf.Reflection.FieldDescriptorProto.Types.Type;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 
