@@ -174,7 +174,11 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         if (_casesBegan is { } began && _cases > 0 && !_hasRunListed)
         {
             var spent = time.GetElapsedTime(began);
-            var rest = GuardTime - spent ?? spent * (Guards.Count - _cases) / _cases;
+            var needed = spent * (Guards.Count - _cases) / _cases;
+            var allowed = GuardTime is { } limit
+                ? new[] { limit - spent, Budget - time.GetElapsedTime(_began) }.Max()
+                : needed;
+            var rest = needed < allowed ? needed : allowed;
             return $"{_cases} of {Guards.Count} guard cases{FormatLeft(rest)}";
         }
 

@@ -144,8 +144,9 @@ internal sealed class LifeComparisonTests
         Assert.That(report.Doubts.Concat(report.NotCompared), Has.One.Contains("guard cases"));
     }
 
-    [Test]
-    public async Task Progress_counts_down_the_time_limit_of_guard_cases()
+    [TestCase(1)]
+    [TestCase(8)]
+    public async Task Progress_counts_down_to_the_end_of_the_guard_cases(int minutes)
     {
         var (time, lines) = (new FakeTimeProvider(), new List<string>());
         await using var lane = new LifeLane(null, new FakeRunner((life, _, outcome) =>
@@ -155,7 +156,7 @@ internal sealed class LifeComparisonTests
         }));
         var comparison = new LifeComparison([lane], new([], []), time)
         {
-            Budget = TimeSpan.FromMinutes(1),
+            Budget = TimeSpan.FromMinutes(minutes),
             MayOverrun = true,
             Guards = GuardTable.Cases,
             GuardTime = TimeSpan.FromMinutes(3),
@@ -165,6 +166,7 @@ internal sealed class LifeComparisonTests
         await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
 
         Assert.That(lines, Has.Some.EndsWith("guard cases, 2 min left").And.Some.Match(@"guard cases, \d+ s left$"));
+        Assert.That(lines.Count(line => line.EndsWith("guard cases", StringComparison.Ordinal)), Is.LessThan(2));
     }
 
     [TestCase(LifeOutcome.Report, "GetCapability: epoch 7", ExpectedResult = true)]
