@@ -16,13 +16,16 @@ internal sealed class LifeOutcome
     public const string Leftovers = "leftovers", ChangedByStart = "the start has changed the sidecar";
     public const string Runs = "runs", Exits = "exits: ", Accepted = "accepted", Unimplemented = "Unimplemented";
 
+    /// <summary>Says what did not happen in a step that has missed its aim. Such a step is not compared.</summary>
+    public const string Missed = "missed";
+
     private readonly Dictionary<string, SortedSet<string>> _facts = new(StringComparer.Ordinal);
 
     /// <summary>The fields in the order in which differences are reported.</summary>
     public static ImmutableArray<string> Fields { get; } =
     [
         Violations, Status, Peer, Stuck, Answer, Keys, Registry, Rows, Entries, Header, Report, Writes, Reads, Queries,
-        Leftovers,
+        Leftovers, Missed,
     ];
 
     /// <summary>The signature of the node's exit or refusal; null if it has not exited.</summary>
@@ -81,8 +84,8 @@ internal sealed class LifeOutcome
         // How far a node got before an exit or a time-out is a race, and so is the request that noticed it.
         string[] kept = (HasExit, this[Stuck].Count > 0) switch
         {
-            (true, _) => [Violations, Exit is null ? Peer : Status, Leftovers],
-            (_, true) => [Violations, Status, Stuck],
+            (true, _) => [Violations, Exit is null ? Peer : Status, Leftovers, Missed],
+            (_, true) => [Violations, Status, Stuck, Missed],
             _ => [.. Fields],
         };
         foreach (var name in Fields.Except(kept, StringComparer.Ordinal))
