@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Probing;
 namespace Elastickv.Jepsen.Nemesis;
 
 /// <summary>The registry of all faults, in listing and planning order.</summary>
-public static class FaultCatalogue
+internal static class FaultCatalogue
 {
     public static ImmutableArray<Fault> All { get; } =
     [

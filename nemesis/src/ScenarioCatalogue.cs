@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Scenarios;
 namespace Elastickv.Jepsen.Nemesis;
 
 /// <summary>Every scenario, in the order in which they are listed.</summary>
-public static class ScenarioCatalogue
+internal static class ScenarioCatalogue
 {
     public static ImmutableArray<Scenario> All { get; } =
     [

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
 /// <summary>Random plans for several Raft groups, two builds and a key service.</summary>
-public sealed class ClusterPlanTests
+internal sealed class ClusterPlanTests
 {
     private static readonly PlanSettings Usual =
         PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(120) };

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Runs.Execution;
 
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
-public sealed class FaultBudgetTests
+internal sealed class FaultBudgetTests
 {
     [TestCase(3, "kill n1", "slow-link n2", false, true)]
     [TestCase(3, "kill n1", "partition-halves n1", false, true)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
-public class FaultCatalogueTests : FaultFixture
+internal class FaultCatalogueTests : FaultFixture
 {
     [Test]
     [Category("Slow")]

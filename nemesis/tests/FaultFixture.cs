@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests;
 
 /// <summary>A bootstrapped cluster in memory, for faults to happen to.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public abstract class FaultFixture
+internal abstract class FaultFixture
 {
     private protected FaultFixture()
     {

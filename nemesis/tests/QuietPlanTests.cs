@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
-public sealed class QuietPlanTests
+internal sealed class QuietPlanTests
 {
     [Test]
     public void The_schedule_leaves_room_for_each_quiet_time([Range(1, 10)] int seed)

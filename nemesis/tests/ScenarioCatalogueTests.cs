@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ScenarioCatalogueTests : IDisposable
+internal sealed class ScenarioCatalogueTests : IDisposable
 {
     /// <summary>Checkers that some scenarios alone have: of their workloads, and where they ask for one.</summary>
     private static readonly string[] Own = ["list-append", "bank", "expiry", "hashes", "queues", "counters", "sets",

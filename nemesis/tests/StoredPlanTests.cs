@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests;
 
 /// <summary>Plans as earlier versions of the suite made and wrote them.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class StoredPlanTests : IDisposable
+internal sealed class StoredPlanTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();
 

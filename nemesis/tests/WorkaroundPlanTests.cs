@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
 /// <summary>Plans under the shipped known issues.</summary>
-public sealed class WorkaroundPlanTests
+internal sealed class WorkaroundPlanTests
 {
     private static readonly ImmutableArray<KnownIssue> Issues = KnownIssueFile.ReadShipped();
 

@@ -30,7 +30,7 @@ using Elastickv.Jepsen.Workloads.Streams;
 namespace Elastickv.Jepsen.Workloads;
 
 /// <summary>The registry of all workloads. The first is the default for scenarios.</summary>
-public static class WorkloadCatalogue
+internal static class WorkloadCatalogue
 {
     private const char Separator = ',';
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Benchmarks;
 /// A brute-force linearizability checker for one read/write register. It tries every order without memoization, as a
 /// baseline for the other procedures.
 /// </summary>
-public sealed class EveryOrder
+internal sealed class EveryOrder
 {
     private readonly Call[] _calls;
     private readonly bool[] _placed;

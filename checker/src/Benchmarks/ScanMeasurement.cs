@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Benchmarks;
 /// <param name="ScanProcessor">The scan's CPU time, which is less sensitive to other load.</param>
 /// <param name="Bytes">How many bytes were searched.</param>
 /// <param name="Found">How many leaks were found.</param>
-public sealed record ScanMeasurement(TimeSpan Prepare, TimeSpan Scan, TimeSpan ScanProcessor, long Bytes, long Found)
+internal sealed record ScanMeasurement(TimeSpan Prepare, TimeSpan Scan, TimeSpan ScanProcessor, long Bytes, long Found)
 {
     /// <summary>Runs and times one canary scan of a run's disks.</summary>
     public static ScanMeasurement Of(RunRecord run, CancellationToken cancellationToken)

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Benchmarks;
 /// Generates a deterministic history of linearizable registers. Each operation takes effect at a random point before
 /// its completion, and indeterminate writes much later or never.
 /// </summary>
-public sealed class SyntheticRegisters(int seed)
+internal sealed class SyntheticRegisters(int seed)
 {
     private readonly Random _random = new(seed);
     private readonly Queue<Client> _late = new();

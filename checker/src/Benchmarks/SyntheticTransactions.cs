@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Benchmarks;
 /// Generates a deterministic list-append or rw-register history of a correct store, strictly serializable by default.
 /// Each key is replaced by a fresh one after a fixed number of writes.
 /// </summary>
-public sealed class SyntheticTransactions(int seed)
+internal sealed class SyntheticTransactions(int seed)
 {
     private readonly Random _random = new(seed);
     private readonly List<ActiveKey> _keys = [];

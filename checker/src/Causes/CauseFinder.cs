@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// Groups findings by a signature text, so that each bug is reported as one cause. Rules move a finding to another
 /// group if that group's bug explains it better.
 /// </summary>
-public static class CauseFinder
+internal static class CauseFinder
 {
     /// <summary>
     /// The uncertainty of a log line's time, in nanoseconds. Timestamps have whole seconds, and their offset from the

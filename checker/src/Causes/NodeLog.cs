@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// Reads a node's log and converts its timestamps to the run's clock. They have whole seconds and are rounded up, so
 /// that an effect never precedes its cause.
 /// </summary>
-public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<RunEvent> timeline)
+internal sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<RunEvent> timeline)
 {
     /// <summary>The maximum number of characters read from the start of a log.</summary>
     private const long MaximumLength = 256L << 20;

@@ -1,13 +1,10 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
 /// The prefixes of <see cref="RunEventKind.ForbiddenCall"/> event details, which record a node's response to a
 /// forbidden admin call.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AdminAnswer
+internal static class AdminAnswer
 {
     public const string Accepted = "accepted";
 

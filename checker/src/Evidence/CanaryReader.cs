@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>Reads <c>canaries.jsonl</c>, skipping a last line truncated by a crash.</summary>
-public static class CanaryReader
+internal static class CanaryReader
 {
     /// <exception cref="MalformedInputException">A line is not a canary, or the file cannot be read.</exception>
     public static ImmutableArray<Canary> ReadFile(string path)

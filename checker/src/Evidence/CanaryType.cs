@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// The <c>type</c> values in <c>canaries.jsonl</c>, which name the data structure that holds a canary. Only a string is
 /// a key's whole value and is replaced by the next write.
 /// </summary>
-public static class CanaryType
+internal static class CanaryType
 {
     /// <summary>A Redis string.</summary>
     public const string Text = "string";

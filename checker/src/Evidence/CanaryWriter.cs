@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// Writes <c>canaries.jsonl</c> with one canary per line, flushed to the operating system before each call returns.
 /// Thread-safe.
 /// </summary>
-public sealed class CanaryWriter(Stream stream) : IDisposable
+internal sealed class CanaryWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<Canary> _lines = new(stream, CanaryJson.Write);
 

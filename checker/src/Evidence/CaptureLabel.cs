@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>The disk capture labels that the suite reserves and test plans may not use.</summary>
-public static class CaptureLabel
+internal static class CaptureLabel
 {
     /// <summary>
     /// The label of the last capture of all disks, taken after the nodes were healed, served requests and stopped.

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// The names of <see cref="RunEventKind.NodeExit"/> events, which give the reason for an exit that the suite did not
 /// request.
 /// </summary>
-public static class ExitReason
+internal static class ExitReason
 {
     /// <summary>The node exited on its own, with no known external cause.</summary>
     public const string Itself = "unrequested";

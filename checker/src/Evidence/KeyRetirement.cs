@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// Detects rollout steps that retire a data key (spec §9), which removes it from every sidecar and from the writer
 /// registry.
 /// </summary>
-public static class KeyRetirement
+internal static class KeyRetirement
 {
     /// <summary>The name prefix of key retirement steps.</summary>
     public const string Step = "retire-";

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <param name="Happened">The timeline event.</param>
 /// <param name="Epochs">Each key with the node's epoch under it.</param>
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in runs that were stored before it was noted.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
+internal sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
 {
     /// <summary>
     /// Formats a sidecar's key ids, epochs and applied index, such as <c>n1: 1=3, 2=0; applied 365</c>.

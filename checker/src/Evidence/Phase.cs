@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>Names of the rollout's phases (spec §8, fixtures README). The order in which a run reaches them is part of its record.</summary>
-public static class Phase
+internal static class Phase
 {
     public const string Phase0 = "phase0";
     public const string Bootstrapped = "bootstrapped";

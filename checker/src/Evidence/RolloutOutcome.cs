@@ -1,12 +1,9 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
 /// The prefixes of <see cref="RunEventKind.RolloutEnd"/> event details, which give a rollout step's outcome.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RolloutOutcome
+internal static class RolloutOutcome
 {
     public const string Done = "done";
     public const string NotDone = "not done";

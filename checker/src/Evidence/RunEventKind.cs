@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>The kinds of <see cref="RunEvent"/>, as written to <c>timeline.jsonl</c>.</summary>
-public static class RunEventKind
+internal static class RunEventKind
 {
     public const string FaultBegin = "fault-begin";
     public const string FaultEnd = "fault-end";

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <summary>
 /// The names of the timeline notes (<see cref="RunEventKind.Note"/>) that reports and checkers recognize.
 /// </summary>
-public static class RunNote
+internal static class RunNote
 {
     /// <summary>The note that records the source commit of the node under test.</summary>
     public const string Commit = "commit";

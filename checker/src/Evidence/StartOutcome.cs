@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>The details of <see cref="RunEventKind.NodeStart"/> events, which give the outcome of a start.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class StartOutcome
+internal static class StartOutcome
 {
     public const string Ready = "ready";
 

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>Why a node was started: the names of <see cref="RunEventKind.NodeStart"/> events.</summary>
-public static class StartReason
+internal static class StartReason
 {
     public const string First = "first";
 

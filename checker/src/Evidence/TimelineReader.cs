@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>Reads <c>timeline.jsonl</c>, skipping a last line truncated by a crash.</summary>
-public static class TimelineReader
+internal static class TimelineReader
 {
     /// <exception cref="MalformedInputException">A line is not an event, or the file cannot be read.</exception>
     public static ImmutableArray<RunEvent> ReadFile(string path)

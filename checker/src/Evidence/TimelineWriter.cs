@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// Writes <c>timeline.jsonl</c> with one event per line, flushed to the operating system before each call returns.
 /// Thread-safe.
 /// </summary>
-public sealed class TimelineWriter(Stream stream) : IDisposable
+internal sealed class TimelineWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<RunEvent> _lines = new(stream, RunEventJson.Write);
 

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// Determines how long node clocks are reliable. Time-dependent checks stop at the first clock fault or change of the
 /// host's clock.
 /// </summary>
-public static class TouchedClocks
+internal static class TouchedClocks
 {
     private const string ClockFaults = "clock-";
 

@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>A root cause found in a run, together with that run's timeline.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CauseOccurrence(Cause Cause, ImmutableArray<RunEvent> Timeline)
+internal sealed record CauseOccurrence(Cause Cause, ImmutableArray<RunEvent> Timeline)
 {
     /// <summary>
     /// The grouped findings of every failure cause in the run. A known issue's limit on similar findings applies to

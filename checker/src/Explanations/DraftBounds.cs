@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>The limits on which findings a drafted known-issue entry matches, from narrowest to widest.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum DraftBounds
+internal enum DraftBounds
 {
     /// <summary>Limits matches by the trigger's time and nodes, and by the number of findings.</summary>
     Narrow,

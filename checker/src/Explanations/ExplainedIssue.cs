@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>The description of a known bug that <see cref="SecondCheck"/> uses to attribute findings to it.</summary>
 /// <param name="Label">What its causes are labelled with.</param>
 /// <param name="Explains">The evidence that it explains.</param>
-public sealed record ExplainedIssue(string Id, string Label, ImmutableArray<IssueExplanation> Explains)
+internal sealed record ExplainedIssue(string Id, string Label, ImmutableArray<IssueExplanation> Explains)
 {
     public string? Summary { get; init; }
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>
 /// Generates the matching rules of a known-issue entry from an observed failure, with a margin for future runs.
 /// </summary>
-public static class ExplanationDraft
+internal static class ExplanationDraft
 {
     /// <summary>The factor by which the drafted limit on findings exceeds the observed count.</summary>
     private const int Margin = 4;

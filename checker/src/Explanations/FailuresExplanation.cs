@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>Keeps the requests that fail with a given error from counting against availability.</summary>
 /// <param name="Error">A regular expression for the node's error.</param>
-public sealed record FailuresExplanation(string Error) : IssueExplanation
+internal sealed record FailuresExplanation(string Error) : IssueExplanation
 {
     /// <summary>The commands whose failures match; empty for all.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>A known-issue rule that matches individual findings, but not others grouped under the same cause.</summary>
-public sealed record FindingsExplanation : IssueExplanation
+internal sealed record FindingsExplanation : IssueExplanation
 {
     /// <summary>The signatures to match, compared with each finding's own rather than its cause's.</summary>
     public ImmutableArray<string> Signature { get; init; } = [];

@@ -26,7 +26,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(UncheckedReadsExplanation), "unchecked-reads")]
 [JsonDerivedType(typeof(MissedWritesExplanation), "missed-writes")]
 [JsonDerivedType(typeof(DestroyedObjectsExplanation), "destroyed-objects")]
-public abstract record IssueExplanation
+internal abstract record IssueExplanation
 {
     /// <summary>
     /// Whether the rule also applies in runs that avoid the issue, because it can be avoided only partly.

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -9,8 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// Defines what counts as one chance for a known bug to occur, to decide whether it may be fixed. Needed if the issue's
 /// own triggers are missing or too broad.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record IssueTry
+internal sealed record IssueTry
 {
     /// <summary>A regular expression for a completed operation: its type, function, value and error.</summary>
     public string? Operation { get; init; }

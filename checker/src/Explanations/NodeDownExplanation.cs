@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// A known-issue rule that matches a node exiting or refusing to start with a given error, and the resulting
 /// unavailability.
 /// </summary>
-public sealed record NodeDownExplanation : IssueExplanation
+internal sealed record NodeDownExplanation : IssueExplanation
 {
     /// <summary>The normalized error signatures that this rule matches.</summary>
     public ImmutableArray<string> Signature { get; init; } = [];

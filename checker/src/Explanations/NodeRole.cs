@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 [JsonConverter(typeof(KebabCaseEnum<NodeRole>))]
-public enum NodeRole
+internal enum NodeRole
 {
     Any,
     Leader,

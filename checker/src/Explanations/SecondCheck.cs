@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// match findings directly. Findings are grouped into causes only afterwards.
 /// </remarks>
 /// <param name="check">Reruns the checker at an index of the verdict's results.</param>
-public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult> check)
+internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult> check)
 {
     /// <summary>How many remaining findings of one kind are listed for a file.</summary>
     private const int MaxListedPerFile = 20;

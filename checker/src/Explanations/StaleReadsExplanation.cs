@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// Lets some reads return older values, by moving their invocations back. Their results are still checked: a value that
 /// is older than that, or was never written, stays a violation.
 /// </summary>
-public sealed record StaleReadsExplanation : IssueExplanation
+internal sealed record StaleReadsExplanation : IssueExplanation
 {
     /// <summary>The maximum delay, in nanoseconds, between the end of a fault and its timeline event.</summary>
     private const long EventDelay = 100_000_000;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// The condition that a node's captured files must meet for its crash or refusal to count as a known issue.
 /// </summary>
 [JsonConverter(typeof(KebabCaseEnum<StopProof>))]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum StopProof
+internal enum StopProof
 {
     None,
 

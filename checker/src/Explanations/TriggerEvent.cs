@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 [JsonConverter(typeof(KebabCaseEnum<TriggerEvent>))]
-public enum TriggerEvent
+internal enum TriggerEvent
 {
     /// <summary>A fault, from its injection to its healing, on the nodes that it was aimed at.</summary>
     Fault,

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// A history's paired calls in invocation order. It takes about 80 bytes per call, plus strings and lists.
 /// </summary>
 /// <param name="needs">The ordering information that the history must provide.</param>
-public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEvents
+internal sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEvents
 {
     private readonly ChunkedList<CallContext> _contexts = new();
     private readonly SyntheticProcesses _nameless = new(needs);

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// <param name="Commands">Its commands or API calls, the main one first.</param>
 /// <param name="Writes">Whether it may change anything.</param>
 /// <param name="NeedsLeader">Whether a follower may refuse it instead of forwarding it.</param>
-public sealed record ClientRequest(ImmutableArray<string> Commands, bool Writes, bool NeedsLeader)
+internal sealed record ClientRequest(ImmutableArray<string> Commands, bool Writes, bool NeedsLeader)
 {
     /// <summary>Whether it carries a megabyte or more, which may hold up other writes.</summary>
     public bool IsLarge { get; init; }

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>The operation names (<c>:f</c>) that Jepsen's workloads use.</summary>
-public static class FunctionName
+internal static class FunctionName
 {
     public const string Read = "read";
     public const string Write = "write";

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// </summary>
 /// <param name="Time">Whether real-time order is required.</param>
 /// <param name="Process">Whether process ids are required.</param>
-public readonly record struct HistoryNeeds(bool Time, bool Process)
+internal readonly record struct HistoryNeeds(bool Time, bool Process)
 {
     /// <summary>Requires real-time order but no process ids, as most models do.</summary>
     public static HistoryNeeds OnlyTime => new(Time: true, Process: false);

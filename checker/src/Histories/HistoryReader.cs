@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// <summary>
 /// Reads <c>history.jsonl</c>, even while it is being written or after a crash truncated its last line.
 /// </summary>
-public sealed class HistoryReader
+internal sealed class HistoryReader
 {
     private readonly JsonLinesReader<Operation> _lines;
     private long _position;

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// Writes <c>history.jsonl</c> with one operation per line, flushed to the operating system before each call returns.
 /// Thread-safe; lines appear in call order.
 /// </summary>
-public sealed class HistoryWriter(Stream stream) : IDisposable
+internal sealed class HistoryWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<Operation> _lines = new(stream, OperationJson.Write);
 

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// <summary>
 /// The prefixes of <see cref="Operation.Error"/> texts that the suite writes itself rather than receives from a node.
 /// </summary>
-public static class OwnWords
+internal static class OwnWords
 {
     /// <summary>The error prefix for a request of which no byte was sent.</summary>
     public const string NotSent = "not sent: ";

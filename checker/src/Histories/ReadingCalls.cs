@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>Classifies operations by whether they are read-only and whether they observe state.</summary>
-public static class ReadingCalls
+internal static class ReadingCalls
 {
     /// <param name="value">Used to inspect a transaction's steps.</param>
     public static bool OnlyReads(string function, OperationValue value) => function switch

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>Calls of EncryptionAdmin in which one field is invalid. The refusal must be about that field.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FieldProbes
+internal static class FieldProbes
 {
     private const string Promise = "malformed-calls-refused", NodeId = "node_id (is 0|must be non-zero)";
     private const string Epoch = "local_epoch.*16-bit";

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// Probes that start a node with an invalid <c>--kekUri</c> setting, which it must reject before calling the key
 /// service (spec §15.2).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class KekUriProbes
+internal static class KekUriProbes
 {
     private const string Promise = "wrong-kek-uri-refused";
 

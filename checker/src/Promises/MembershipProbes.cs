@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>Calls of RaftAdmin that the leader must refuse, and the effects of those it accepts (spec §8.2).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MembershipProbes
+internal static class MembershipProbes
 {
     private const string Promise = "unsafe-promotion-refused", Stranger = "not a member|peer is not configured";
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
 
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <param name="Promise">The id of the promise.</param>
 /// <param name="Name">The situation. Timelines and verdicts store it, so it must not change.</param>
 /// <param name="Reason">A regular expression for the refusal that is due; null if the probe must succeed.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Probe(string Promise, string Name, string? Reason = null)
+internal sealed record Probe(string Promise, string Name, string? Reason = null)
 {
     /// <summary>
     /// Whether an earlier safety check may reject the probe. If so, a run is not required to reach the check under

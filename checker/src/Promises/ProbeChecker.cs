@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// Unsupported features do not affect the verdict. A refusal for the wrong reason is a violation only if it comes from
 /// a safety check that runs after the probed one.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ProbeChecker : IChecker
+internal sealed class ProbeChecker : IChecker
 {
     public const string Title = "probes";
 

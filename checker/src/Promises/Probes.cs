@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Reflection;
 using Elastickv.Jepsen.Checker.Evidence;
 
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <summary>
 /// The catalogue of probes. Expected refusals are matched by short patterns, which survive most rewordings.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Probes
+internal static class Probes
 {
     internal const string WrongKey = "KEK cannot unwrap", Unreadable = "parse sidecar|sidecar is not readable";
     private const string Gate = "cutover-needs-all-members", GateReason = "capability check";

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>Trial starts in which one field of the sidecar is invalid (spec §4.2).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SidecarProbes
+internal static class SidecarProbes
 {
     private const string Promise = "invalid-sidecar-refused";
 

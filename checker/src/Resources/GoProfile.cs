@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes.GoRuntime;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>A goroutine or heap profile in the text that <c>net/http/pprof</c> serves for <c>debug=1</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class GoProfile(string text)
+internal sealed class GoProfile(string text)
 {
     private const int MaxStacks = 12;
     private const int MaxFrames = 8;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>Checks whether an idle node's resource usage grows with each cycle of identical work.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeakChecker : IChecker
+internal sealed class LeakChecker : IChecker
 {
     public const string Title = "leaks";
 

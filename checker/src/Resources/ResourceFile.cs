@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ResourceFile
+internal static class ResourceFile
 {
     public const string Name = "resources.jsonl";
 

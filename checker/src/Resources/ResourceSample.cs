@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 
@@ -6,8 +5,7 @@ namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>A line of <c>resources.jsonl</c>: a sample of one node, or of the machine.</summary>
 /// <param name="Time">Nanoseconds since the start of the run.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ResourceSample(long Time)
+internal sealed record ResourceSample(long Time)
 {
     public string? Node { get; init; }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -15,8 +14,7 @@ namespace Elastickv.Jepsen.Checker.Resources;
 /// </summary>
 /// <param name="requestOf">Describes the request of an invocation.</param>
 /// <param name="samples">The run's samples, for the load of the machine.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, ImmutableArray<ResourceSample> samples)
+internal sealed class StallChecker(Func<Operation, ClientRequest> requestOf, ImmutableArray<ResourceSample> samples)
     : IChecker
 {
     public const string Title = "stalls";

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Checks that every forbidden admin call was refused (spec §7.2, H-04, H-05), since an accepted one enters the log and
 /// replicas must apply it or halt. A run without such calls is valid, and an unimplemented call counts as unsupported.
 /// </summary>
-public sealed class AdminChecker : IChecker
+internal sealed class AdminChecker : IChecker
 {
     public string Name => "admin";
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Checks whether requests keep failing without a known cause, whatever their errors. It is inconclusive if more than a
 /// few failures are unexplained, or if machine overload caused many.
 /// </summary>
-public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf) : IChecker
+internal sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf) : IChecker
 {
     private const int MinQuietSeconds = 5;
 

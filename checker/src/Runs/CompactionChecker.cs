@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// </summary>
 /// <param name="snapshotCount">The number of entries between two snapshots that the nodes were given.</param>
 /// <param name="retained">The number of entries that may be kept before a snapshot.</param>
-public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : IChecker
+internal sealed class CompactionChecker(ulong snapshotCount, ulong retained) : IChecker
 {
     public const string Title = "compaction";
 

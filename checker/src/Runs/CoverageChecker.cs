@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// captures, and a plan that ended early. For older runs it only counts skipped faults. It never returns
 /// <see cref="Verdict.Invalid"/>.
 /// </summary>
-public sealed class CoverageChecker : IChecker
+internal sealed class CoverageChecker : IChecker
 {
     public const string Title = "coverage";
 

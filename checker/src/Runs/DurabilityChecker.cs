@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// older than the last write acknowledged before it. The verdict is unknown unless every key was read through every
 /// node.
 /// </summary>
-public sealed class DurabilityChecker : IChecker
+internal sealed class DurabilityChecker : IChecker
 {
     public string Name => "durable";
 

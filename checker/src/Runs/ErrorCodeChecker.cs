@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Checks that every error reply starts with an upper-case code such as <c>ERR</c> (spec §13.4, H-10, D-180). Clients
 /// use it to decide whether a write may have happened, and some break without it.
 /// </summary>
-public sealed class ErrorCodeChecker : IChecker
+internal sealed class ErrorCodeChecker : IChecker
 {
     private static readonly SearchValues<char> CodeLetters = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
 

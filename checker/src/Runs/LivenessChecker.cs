@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// try long enough.
 /// </summary>
 /// <param name="limit">How long the cluster may take.</param>
-public sealed class LivenessChecker(TimeSpan limit) : IChecker
+internal sealed class LivenessChecker(TimeSpan limit) : IChecker
 {
     private const long NanosecondsPerTick = 100;
 

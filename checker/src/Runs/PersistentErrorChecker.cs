@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// they are not ready.
 /// </summary>
 /// <param name="nameOf">Names the request that an invocation sends; null for its function and key.</param>
-public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = null) : IChecker
+internal sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = null) : IChecker
 {
     /// <summary>The minimum number of writes that must fail with one error to count as an outage.</summary>
     private const int OutageFailures = 10;

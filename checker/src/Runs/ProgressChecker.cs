@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Checks that no replica stays stalled behind its leader after healing; one that still advances is only slow. It also
 /// checks that caught-up replicas list the same members, and that no leader commits without a quorum.
 /// </summary>
-public sealed class ProgressChecker : IChecker
+internal sealed class ProgressChecker : IChecker
 {
     public const string Title = "progress";
 

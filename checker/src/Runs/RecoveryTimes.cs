@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-public static class RecoveryTimes
+internal static class RecoveryTimes
 {
     /// <summary>Returns a time for each fault that was healed, in the order of their injection.</summary>
     public static ImmutableArray<RecoveryTime> Measure(RunRecord run, Func<Operation, ClientRequest> requestOf)

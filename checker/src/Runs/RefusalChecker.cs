@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// own. The verdict is unknown if a tampered start missed its intended check, no start was recorded, the suite's flags
 /// were rejected, or a node was killed externally.
 /// </summary>
-public sealed class RefusalChecker : IChecker
+internal sealed class RefusalChecker : IChecker
 {
     public string Name => "refusals";
 

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// keys under the old KEK.
 /// </summary>
 /// <param name="actions">The steps that must have been taken, by name, each as often as it was planned.</param>
-public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
+internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 {
     public const string Title = "rollout";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Checks that every Raft group accepts writes after healing, and that writes do not depend on one node leading all
 /// groups.
 /// </summary>
-public sealed class ShardChecker : IChecker
+internal sealed class ShardChecker : IChecker
 {
     public const string Title = "shards";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Runs;
 /// Counts operation outcomes by function and node, such as <c>write.ok</c> and <c>n1.fail</c>. The verdict is unknown
 /// if no or very few reads or writes succeeded. Workloads check their individual operation types themselves.
 /// </summary>
-public sealed class StatsChecker : IChecker
+internal sealed class StatsChecker : IChecker
 {
     /// <summary>
     /// The thresholds for too few successes: fewer than 20 in total, and fewer than one in 20 attempts.

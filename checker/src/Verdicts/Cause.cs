@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="What">The failure mode as a clause.</param>
 /// <param name="First">The first finding.</param>
 /// <param name="Findings">How many findings it explains, with their consequences.</param>
-public sealed record Cause(string Mechanism, string What, Finding First, int Findings)
+internal sealed record Cause(string Mechanism, string What, Finding First, int Findings)
 {
     /// <summary>
     /// The failure mode of a node whose process stays alive but stops working, which only its log reveals.

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// </summary>
 /// <param name="Signature">The signature of the findings themselves, before they were grouped.</param>
 /// <param name="Keys">For values in cleartext, their keys with <c>#</c> for each number; otherwise null.</param>
-public sealed partial record FindingCount(
+internal sealed partial record FindingCount(
     [property: JsonPropertyName("shows")] string Signature, string Checker, string? Keys, long Count)
 {
     [GeneratedRegex("[0-9]+", RegexOptions.None, Timeout.Infinite)]

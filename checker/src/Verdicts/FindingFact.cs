@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>Structured properties of a finding, beyond its signature, that known issues can match.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<FindingFact>))]
-public enum FindingFact
+internal enum FindingFact
 {
     /// <summary>The stalled replica has applied nothing since its snapshot.</summary>
     [JsonStringEnumMemberName("idle-since-snapshot")]

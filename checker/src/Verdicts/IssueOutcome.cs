@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>The effect that a known issue's explanation rule had on one run.</summary>
-public sealed record IssueOutcome(string Id)
+internal sealed record IssueOutcome(string Id)
 {
     /// <summary>The number of times that the issue's trigger was observed.</summary>
     public int Triggers { get; init; }

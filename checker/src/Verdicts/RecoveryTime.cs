@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// The time from its healing to the reply to the first later write that succeeded, if one did.
 /// </param>
 /// <param name="Disturbed">Whether another fault was active in that time.</param>
-public sealed record RecoveryTime(string Fault, long Begin, double? Seconds, bool Disturbed)
+internal sealed record RecoveryTime(string Fault, long Begin, double? Seconds, bool Disturbed)
 {
     public override string ToString() => Seconds is { } seconds
         ? string.Create(CultureInfo.InvariantCulture, $"recovered in {seconds:0.00} s{(Disturbed ? ", under another fault" : "")}")

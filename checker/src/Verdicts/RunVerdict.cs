@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
+internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
 {
     /// <summary>The root causes of the findings, in order of first appearance.</summary>
     public ImmutableArray<Cause> Causes { get; init; } = [];

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Event">One of <see cref="Events"/>.</param>
 /// <param name="Role">One of <see cref="Roles"/>: the first of them that an active fault had hit.</param>
 /// <param name="Faults">The streams of the active faults, in alphabetical order and joined by <c>+</c>; empty for none.</param>
-public sealed record Situation(string Phase, string Event, string Role, string Faults)
+internal sealed record Situation(string Phase, string Event, string Role, string Faults)
 {
     public const string Election = "election";
     public const string SnapshotInstall = "snapshot-install";

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// nanoseconds since the start of the run. Version 2 adds untested items, coverage situations, and more details of
 /// findings and causes. A file without a version is version 1.
 /// </summary>
-public static class VerdictFile
+internal static class VerdictFile
 {
     internal const int CurrentVersion = 2;
 

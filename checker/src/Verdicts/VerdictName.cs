@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-public static class VerdictName
+internal static class VerdictName
 {
     public static string Of(Verdict verdict) => verdict switch
     {

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Issue">The id of the known issue that asks for it.</param>
 /// <param name="Uses">How often it was completed.</param>
 /// <param name="Failures">How often it could not be completed.</param>
-public sealed record WorkaroundCount(string Name, string Issue, int Uses, int Failures)
+internal sealed record WorkaroundCount(string Name, string Issue, int Uses, int Failures)
 {
     /// <summary>
     /// Counts each workaround's uses and failures, in order of first use. Attempts that the build rejected are not

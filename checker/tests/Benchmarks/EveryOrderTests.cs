@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Benchmarks;
 
-public sealed class EveryOrderTests
+internal sealed class EveryOrderTests
 {
     private const int Histories = 2_000;
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Benchmarks;
 
 [Category("Slow")]
-public sealed class ScanMeasurementTests
+internal sealed class ScanMeasurementTests
 {
     [Test]
     public void The_leaks_of_all_files_are_counted()

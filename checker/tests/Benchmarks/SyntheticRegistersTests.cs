@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Benchmarks;
 
-public sealed class SyntheticRegistersTests
+internal sealed class SyntheticRegistersTests
 {
     [Test]
     public void Events_are_numbered_and_every_call_ends()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Benchmarks;
 
-public sealed class SyntheticTransactionsTests
+internal sealed class SyntheticTransactionsTests
 {
     [Test]
     public void Events_are_numbered_and_every_transaction_commits()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
 /// <summary>Cuts of runs on the real elastickv in which clients see wrong results.</summary>
-public sealed class ClientCauseTests
+internal sealed class ClientCauseTests
 {
     [Test]
     public void Wrong_reads_through_a_deposed_leader_are_one_cause_and_others_stay_apart()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
-public sealed class ClueTests
+internal sealed class ClueTests
 {
     [TestCase(-1, null)]
     [TestCase(0, 5L)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
-public sealed class FindingCountsTests
+internal sealed class FindingCountsTests
 {
     [Test]
     public void A_leak_of_other_keys_is_counted_although_only_the_first_of_a_file_are_listed()

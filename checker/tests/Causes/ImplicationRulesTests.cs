@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
 /// <summary>Each case has the findings of one planted defect, written as <c>kind node key</c>.</summary>
-public sealed class ImplicationRulesTests
+internal sealed class ImplicationRulesTests
 {
     [TestCase("write-lost", "lost-version n1 r14", "replica-differs n2 !redis|str|r14", "replica-differs n1 !redis|str|r2")]
     [TestCase("write-lost", "lost-version n1 r22", "stale-read n3 r1")]

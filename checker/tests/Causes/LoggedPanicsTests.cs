@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Causes.NodeErrors;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
-public sealed class LoggedPanicsTests
+internal sealed class LoggedPanicsTests
 {
     private const string Stamp = "2026/12/25 18:13:58 ";
     private const string Crash = "node-down: panic: closed in kv.(*Store).scan";

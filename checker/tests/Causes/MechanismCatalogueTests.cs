@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
-public sealed class MechanismCatalogueTests
+internal sealed class MechanismCatalogueTests
 {
     /// <summary>What a run's summary and a report of an issue say of each mistake, and which findings belong to it.</summary>
     [Test]

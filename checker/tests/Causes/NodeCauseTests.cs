@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
 /// <summary>Cuts of runs on the real elastickv in which nodes stop or lack their keys.</summary>
-public sealed class NodeCauseTests
+internal sealed class NodeCauseTests
 {
     private const string Compacted = "guard: read entries [221, 431): requested index is unavailable due to compaction";
     private const string CompactedSignature = "node-down: read entries: requested index is unavailable due to compaction";

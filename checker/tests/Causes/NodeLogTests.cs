@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
-public sealed class NodeLogTests
+internal sealed class NodeLogTests
 {
     private const long Second = 1_000_000_000;
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes;
 
-public sealed class PrecedentTests
+internal sealed class PrecedentTests
 {
     [TestCase(0, null)]
     [TestCase(1, "kill n1 (since 1.0 s)")]

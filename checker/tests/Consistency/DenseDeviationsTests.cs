@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency;
 
 /// <summary>Differences that dense runs of the real elastickv showed, and similar ones that must stay apart.</summary>
-public sealed class DenseDeviationsTests
+internal sealed class DenseDeviationsTests
 {
     private const string Skip = "ZREVRANGEBYSCORE skips a longer name";
     private const string Order = "messages of one millisecond come in the order of their ids";

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class CanaryJsonTests
+internal sealed class CanaryJsonTests
 {
     [TestCase("""{"phase":"phase1","type":"list","key":"r1","value":"AQID","acked":true,"operation":12,"acknowledgement":15}""")]
     [TestCase("""{"phase":"phase0","type":"string","key":"r2","value":"","acked":false}""")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class CanaryTypeTests
+internal sealed class CanaryTypeTests
 {
     [Test]
     public void Collections_hold_parts([Values("list", "hash", "stream", "object", "message")] string type) => Assert.That(CanaryType.IsPart(type), Is.True);

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class CaptureMomentsTests
+internal sealed class CaptureMomentsTests
 {
     private static readonly DiskImage Early = new("n1", "early", []);
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class EvidenceFileTests
+internal sealed class EvidenceFileTests
 {
     [Test]
     public void Events_read_back_as_they_were_written()

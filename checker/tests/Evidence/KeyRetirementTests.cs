@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class KeyRetirementTests
+internal sealed class KeyRetirementTests
 {
     [TestCase(RunEventKind.RolloutBegin, "retire-raft", true)]
     [TestCase(RunEventKind.RolloutBegin, "rotate-raft", false)]

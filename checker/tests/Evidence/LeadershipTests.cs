@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class LeadershipTests
+internal sealed class LeadershipTests
 {
     [TestCase(45.0, ExpectedResult = false)]
     [TestCase(46.09, ExpectedResult = true)]

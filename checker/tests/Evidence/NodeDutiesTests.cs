@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class NodeDutiesTests
+internal sealed class NodeDutiesTests
 {
     private const string CutOff = "the run ended before its faults were healed or its nodes had settled";
     private static readonly DiskImage Final = new("n1", CaptureLabel.Final, []);

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class NotedSidecarTests
+internal sealed class NotedSidecarTests
 {
     [Test]
     public void The_note_has_each_key_with_its_epoch()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class RunEventJsonTests
+internal sealed class RunEventJsonTests
 {
     [Test]
     public void An_event_without_nodes_has_an_empty_list()

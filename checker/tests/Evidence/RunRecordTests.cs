@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class RunRecordTests
+internal sealed class RunRecordTests
 {
     [Test]
     public void Process_output_is_in_scope_by_default() => Assert.That(TestRun.Of([], []).OutputIsInScope, Is.True);

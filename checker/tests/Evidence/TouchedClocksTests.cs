@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-public sealed class TouchedClocksTests
+internal sealed class TouchedClocksTests
 {
     private const long Second = 1_000_000_000;
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Causes;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>A fault ends at 5 s, and its effect lasts for one second after a node has caught up.</summary>
-public sealed class CatchUpsTests
+internal sealed class CatchUpsTests
 {
     private static readonly IssueTrigger Fault = new(TriggerEvent.Fault) { AnyNode = true, Seconds = 1 };
 

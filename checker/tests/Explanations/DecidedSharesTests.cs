@@ -9,7 +9,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.EvidenceSketch;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>A workload has three reads and a write that succeed, and a read that fails. Another has one read.</summary>
-public sealed class DecidedSharesTests
+internal sealed class DecidedSharesTests
 {
     private static readonly Finding Stale = new("stale-read", "") { Operations = [1, 11] };
 

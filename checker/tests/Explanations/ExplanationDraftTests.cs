@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class ExplanationDraftTests
+internal sealed class ExplanationDraftTests
 {
     private const long SecondWrite = 2;
     private const long StaleRead = 4;

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class FailureEvidenceTests
+internal sealed class FailureEvidenceTests
 {
     private const string Timeout = "no answer: timeout";
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class GoPatternTests
+internal sealed class GoPatternTests
 {
     [TestCase(@"\(term [[:digit:]]+\)", "(term 72)", "(term d])")]
     [TestCase("^[^[:space:][:punct:]x]+$", "ab1", "a]b")]

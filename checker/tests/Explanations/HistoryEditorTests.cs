@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class HistoryEditorTests
+internal sealed class HistoryEditorTests
 {
     private static readonly RunRecord Run =
         new LoggedRun().Calls("write a CNRYa").Calls("read a nil").Calls("read b nil").ToRecord();

@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.EvidenceSketch;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>What a verdict says about a known issue: its cause, its signs, and why it did not apply.</summary>
-public sealed class IssueReportTests
+internal sealed class IssueReportTests
 {
     private static readonly Finding Stale = new("stale-read", "") { Key = "b", Node = "n2", Operations = [1] };
     private static readonly Finding Reused = new("nonce-reused", "") { Key = "a", Node = "n1", Capture = "final" };

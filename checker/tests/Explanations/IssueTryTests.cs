@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Causes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class IssueTryTests
+internal sealed class IssueTryTests
 {
     [TestCase("^ok write ", ExpectedResult = 10)]
     [TestCase("^ok read ", ExpectedResult = 0)]

@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class KnownStartTests
+internal sealed class KnownStartTests
 {
     [TestCase(9, 10, 1u, 0, "epoch-behind", ExpectedResult = true)]
     [TestCase(10, 10, 1u, 0, "epoch-behind", ExpectedResult = false)]

@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>The disks are those of real nodes: three after a known stop, and the healthy <c>rotated</c>.</summary>
-public sealed class KnownStopTests
+internal sealed class KnownStopTests
 {
     private const string Error = "the registry lacks this writer";
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class LeadersApartTests
+internal sealed class LeadersApartTests
 {
     /// <summary>Each word is a group and its new leader, one time unit after the word before.</summary>
     [TestCase("1n1 2n1 2 2n1", ExpectedResult = "")]

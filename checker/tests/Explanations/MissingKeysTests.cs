@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class MissingKeysTests
+internal sealed class MissingKeysTests
 {
     private const string Store = "data/n2/fsm.db/000005.sst";
 

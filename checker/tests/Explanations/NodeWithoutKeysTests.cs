@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>n2 starts without its sidecar at 10 s, may lead from 20 s on, and is repaired at 40 s.</summary>
-public sealed class NodeWithoutKeysTests
+internal sealed class NodeWithoutKeysTests
 {
     private const string Store = "fsm.db/5.sst", Log = "wal/0000000000000000-0000000000000000.wal";
 

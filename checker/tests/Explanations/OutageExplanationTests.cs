@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class OutageExplanationTests
+internal sealed class OutageExplanationTests
 {
     private static readonly NodeDownExplanation Halt = new()
     {

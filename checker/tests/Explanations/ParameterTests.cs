@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Explanations;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>An entry that would accept everything, or nothing, is refused with the name of its field.</summary>
-public sealed class ParameterTests
+internal sealed class ParameterTests
 {
     private static readonly JsonSerializerOptions Json =
         new() { PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower };

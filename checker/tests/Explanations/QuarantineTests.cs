@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class QuarantineTests
+internal sealed class QuarantineTests
 {
     private static readonly ExplainedIssue Area = new("K-1", "K-1", []) { Quarantines = ["envelopes"] };
     private static readonly Finding Lost = new("lost-version", "") { Key = "l67" };

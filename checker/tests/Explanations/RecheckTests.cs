@@ -6,7 +6,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.EvidenceSketch;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>A checker runs again only if a correction can change its result.</summary>
-public sealed class RecheckTests
+internal sealed class RecheckTests
 {
     private static readonly Finding Stale = new("stale-read", "") { Key = "k", Node = "n1", Operations = [1] };
     private static readonly Finding Leak = new("canary-leak", "") { Capture = "final", Operations = [1] };

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>The bootstrap is entry 10. n1 starts below it at 20 s.</summary>
-public sealed class ReplayedBootstrapTests
+internal sealed class ReplayedBootstrapTests
 {
     private static readonly Finding Behind =
         new("epoch-behind", "") { Node = "n1", Capture = "kill", Key = "keys.1.local_epoch" };

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class SecondCheckTests
+internal sealed class SecondCheckTests
 {
     private static readonly Finding Stale = new("stale-read", "") { Key = "a", Operations = [1] };
     private static readonly Finding Gap = new("not-reached", "") { IsDoubt = true };

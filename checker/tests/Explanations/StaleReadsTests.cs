@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class StaleReadsTests
+internal sealed class StaleReadsTests
 {
     private static readonly StaleReadsExplanation Lease = new()
     {

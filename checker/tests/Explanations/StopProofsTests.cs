@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>n1 stops at 10 s. A proof holds, is refuted, or is null for lack of evidence.</summary>
-public sealed class StopProofsTests
+internal sealed class StopProofsTests
 {
     private const string Panic = "panic: tocommit(150) is out of range [lastIndex(120)].";
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 /// <summary>An entry reaches the nodes, keys and moments of its trigger, and no others.</summary>
-public sealed class TriggerBoundsTests
+internal sealed class TriggerBoundsTests
 {
     private static readonly Finding Stale = new("stale-read", "") { Key = "k", Node = "n1", Operations = [1] };
 

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-public sealed class TriggerTests
+internal sealed class TriggerTests
 {
     private static readonly IssueTrigger Pause = new(TriggerEvent.Fault) { Name = ["x", "pause"], Seconds = 0 };
 

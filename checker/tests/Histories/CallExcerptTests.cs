@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class CallExcerptTests
+internal sealed class CallExcerptTests
 {
     [Test]
     public void Calls_keep_everything_but_their_positions()

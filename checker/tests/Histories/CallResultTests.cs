@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class CallResultTests
+internal sealed class CallResultTests
 {
     [Test]
     public void A_command_keeps_its_value_and_rejects_a_different_completion_value([Values("write", "cas", "put", "append", "add", "remove", "enqueue", "delete", "transfer")] string function)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class CallTableTests
+internal sealed class CallTableTests
 {
     [TestCase("read", 5, null, null)]
     [TestCase("write", 5, null, 5)]

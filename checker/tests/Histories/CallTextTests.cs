@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class CallTextTests
+internal sealed class CallTextTests
 {
     [Test]
     public void Call_text_includes_the_node_and_marks_an_unknown_outcome() =>

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class ChunkedListTests
+internal sealed class ChunkedListTests
 {
     [Test]
     public void Items_are_found_by_index_and_in_chunks([Values(0, 1, 16, 17, 8192, 8193, 16385)] int count)

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class HistoryFileTests
+internal sealed class HistoryFileTests
 {
     private static readonly Operation[] Samples =
     [

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class KeyTextTests
+internal sealed class KeyTextTests
 {
     [TestCase("1", "1")]
     [TestCase("-1", "-1")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class NameIndexTests
+internal sealed class NameIndexTests
 {
     [Test]
     public void Names_keep_their_numbers_as_the_index_grows()

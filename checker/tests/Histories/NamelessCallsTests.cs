@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
 /// <summary>Histories that lack processes or invocations, as Elle's documentation has them.</summary>
-public sealed class NamelessCallsTests
+internal sealed class NamelessCallsTests
 {
     private const string Skew = """
         {:type :ok :value [[:r :x nil] [:w :y 1]]}

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class OperationFieldsTests
+internal sealed class OperationFieldsTests
 {
     [TestCase("2147483647", int.MaxValue)]
     [TestCase("-2147483648", int.MinValue)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class OperationJsonTests
+internal sealed class OperationJsonTests
 {
     [TestCase("true", "true")]
     [TestCase("false", "false")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class OperationParserTests
+internal sealed class OperationParserTests
 {
     [TestCase("\"lost\"", "lost")]
     [TestCase("null", null)]

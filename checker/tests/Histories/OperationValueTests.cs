@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class OperationValueTests
+internal sealed class OperationValueTests
 {
     private static readonly string[] Different = ["nil", "0", "1", "2", "\"1\"", "a", ":a", "\":a\"", ":b", "true", "\"true\"", "[]", "[1]", "[1 2]", "[2 1]", "[:a]", "[:b]"];
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class ReadingCallsTests
+internal sealed class ReadingCallsTests
 {
     [TestCase("read", "1", true, true)]
     [TestCase("get", "1", true, true)]

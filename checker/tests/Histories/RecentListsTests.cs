@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class RecentListsTests
+internal sealed class RecentListsTests
 {
     [Test]
     public void Most_lists_that_were_kept_are_found_whatever_follows_them()

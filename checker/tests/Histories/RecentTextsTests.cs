@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class RecentTextsTests
+internal sealed class RecentTextsTests
 {
     [Test]
     public void Most_recently_repeated_strings_share_one_instance([Values("*", "*v", "value-*", "a longer value *")] string form)

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class TextHashTests
+internal sealed class TextHashTests
 {
     [Test]
     public void Every_byte_and_the_length_affect_the_upper_half_of_the_hash()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
 /// <summary>The quick way to read values, which remembers some, against what was written.</summary>
-public sealed class ValueScannerTests
+internal sealed class ValueScannerTests
 {
     private const int Values = 20_000;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories;
 
-public sealed class WordTests
+internal sealed class WordTests
 {
     [TestCase(":a", "a")]
     [TestCase(":space/name", "name")]

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Oracles;
 /// The definition of linearizability, tried in full: is there an order of all completed calls, and of any of the indeterminate ones, that
 /// respects time and the specification? Shares nothing with the checkers but the pairing of events.
 /// </summary>
-public static class BruteForce
+internal static class BruteForce
 {
     /// <summary>What a call may do to a state: the states it may leave, none if it cannot happen.</summary>
     public delegate IEnumerable<TState> Specification<TState>(TState state, Call call);

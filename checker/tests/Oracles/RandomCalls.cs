@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Oracles;
 /// <param name="random">The source of chance.</param>
 /// <param name="specification">What the operations do.</param>
 /// <param name="invent">Makes an operation: function, argument, and what it may answer.</param>
-public sealed class RandomCalls(Random random, BruteForce.Specification<string> specification, Func<Random, int, RandomCalls.Invention> invent)
+internal sealed class RandomCalls(Random random, BruteForce.Specification<string> specification, Func<Random, int, RandomCalls.Invention> invent)
 {
     private readonly List<Operation> _events = [];
     private readonly List<Running> _running = [];

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Oracles;
 /// <param name="Model">What is tested.</param>
 /// <param name="Specification">The same once more, as plainly as it can be said.</param>
 /// <param name="Invent">Makes an operation; the number counts down.</param>
-public sealed record SmallModel(string Name, LinearizableModel Model, BruteForce.Specification<string> Specification, Func<Random, int, RandomCalls.Invention> Invent)
+internal sealed record SmallModel(string Name, LinearizableModel Model, BruteForce.Specification<string> Specification, Func<Random, int, RandomCalls.Invention> Invent)
 {
     /// <summary>Every linearizable model.</summary>
     public static IReadOnlyList<SmallModel> All { get; } =

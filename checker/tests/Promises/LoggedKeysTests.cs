@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Promises;
 
 /// <summary>Replies are compared with the log of a real node, whose sidecar says what is right.</summary>
-public sealed class LoggedKeysTests
+internal sealed class LoggedKeysTests
 {
     private static readonly LoggedKeys Log = LoggedKeys.Read(new RealCut("aged").Run);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Promises;
 
 namespace Elastickv.Jepsen.Checker.Tests.Promises;
 
-public sealed class LoggedMembersTests
+internal sealed class LoggedMembersTests
 {
     /// <summary>Entry 5 of group 1 adds n4 as a learner. The others are clients' writes with the same bytes.</summary>
     [TestCase("n4", false, 5UL, ExpectedResult = true)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Promises;
 
-public sealed class OtherRefusalTests
+internal sealed class OtherRefusalTests
 {
     private const string Pending = "raft engine: membership change blocked by pending config change";
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Promises;
 
-public sealed class ProbesTests
+internal sealed class ProbesTests
 {
     /// <summary>Timelines store the names, known issues the variants, and project files the reasons.</summary>
     [Test]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Causes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Promises;
 
-public sealed class RacedCallsTests
+internal sealed class RacedCallsTests
 {
     /// <summary>
     /// <c>+1</c> and <c>-1</c> acknowledge a change of absent1, with a quote in group 2. <c>x</c> is a refusal, and

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Resources;
 
-public sealed class LeakCheckerTests
+internal sealed class LeakCheckerTests
 {
     private static readonly ResourceUse Idle = new() { Descriptors = 42, Threads = 7, Goroutines = 116, HeapBytes = 1 };
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Resources;
 
 /// <summary>One client writes every 50 ms for 20 s, and a step begins at 10 s. Times are in milliseconds.</summary>
-public sealed class StallCheckerTests
+internal sealed class StallCheckerTests
 {
     private const long Ms = 1_000_000;
     private const int Step = 10_000;

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class AvailabilityCheckerTests
+internal sealed class AvailabilityCheckerTests
 {
     [Test]
     public void A_streak_is_invalid_whatever_the_error_says(

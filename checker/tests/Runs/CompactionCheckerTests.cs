@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class CompactionCheckerTests
+internal sealed class CompactionCheckerTests
 {
     private static readonly CompactionChecker Checker = new(snapshotCount: 100, retained: 16);
 

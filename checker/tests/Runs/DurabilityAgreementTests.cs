@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
 /// <summary>What final reads may see, against every order in which the writes before them can have taken effect.</summary>
-public sealed class DurabilityAgreementTests
+internal sealed class DurabilityAgreementTests
 {
     private const long FinalReads = 50;
 

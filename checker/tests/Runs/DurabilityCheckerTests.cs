@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class DurabilityCheckerTests
+internal sealed class DurabilityCheckerTests
 {
     [Test]
     public void All_writes_read_back_from_every_node_are_valid()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Runs.Requests;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class ErrorPatternTests
+internal sealed class ErrorPatternTests
 {
     [TestCase("ERR no primary (term 7)", "ERR no primary (term 12)", "ERR no primary (term 7): disk is corrupt")]
     [TestCase("key a is busy;key b is busy", "key c is busy", "key c is lost")]

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class KeyServiceCheckerTests
+internal sealed class KeyServiceCheckerTests
 {
     private const long Second = 1_000_000_000;
 

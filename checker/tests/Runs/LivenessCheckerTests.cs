@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class LivenessCheckerTests
+internal sealed class LivenessCheckerTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMicroseconds(1);
 

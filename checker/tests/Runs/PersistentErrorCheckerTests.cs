@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class PersistentErrorCheckerTests
+internal sealed class PersistentErrorCheckerTests
 {
     private const string Invalid = "rpc error: code = Unknown desc = invalid request";
     private const string Opaque = "InternalError: internal error";

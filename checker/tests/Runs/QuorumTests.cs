@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class QuorumTests
+internal sealed class QuorumTests
 {
     [TestCase(new ulong[] { 9, 12 }, Verdict.Invalid)]
     [TestCase(new ulong[] { 10, 12 }, Verdict.Valid)]

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
 /// <summary>Liveness and progress after an absence that is long enough for gRPC's backoff to matter.</summary>
-public sealed class RedialTests
+internal sealed class RedialTests
 {
     private const int Healed = 1000;
 

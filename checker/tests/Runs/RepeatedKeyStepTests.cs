@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class RepeatedKeyStepTests
+internal sealed class RepeatedKeyStepTests
 {
     private const string Rotate = "rotate-storage";
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
 /// <summary>The checks of availability and progress, on each side of their limits.</summary>
-public sealed class ServiceLimitsTests
+internal sealed class ServiceLimitsTests
 {
     [TestCase("read n1 {0} {0} Lost", 4, 1, "")]
     [TestCase("read n1 {0} {0} Lost", 5, 1, "unexplained-requests?")]

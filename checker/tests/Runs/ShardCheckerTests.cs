@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class ShardCheckerTests
+internal sealed class ShardCheckerTests
 {
     [TestCase(new int[0], null, ExpectedResult = Verdict.Valid)]
     [TestCase(new[] { 2, 3 }, true, ExpectedResult = Verdict.Invalid)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class StatsCheckerTests
+internal sealed class StatsCheckerTests
 {
     [Test]
     public void Outcomes_are_counted_by_function_and_node()

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-public sealed class SuiteStallsTests
+internal sealed class SuiteStallsTests
 {
     [TestCase(22, 27, Verdict.Valid, 29)]
     [TestCase(22, 27, Verdict.Unknown, 34)]

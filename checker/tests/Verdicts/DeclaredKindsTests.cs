@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
 
-public sealed class DeclaredKindsTests
+internal sealed class DeclaredKindsTests
 {
     private static IEnumerable<Mechanism> Mechanisms => KindCatalogue.All.Select(kind => kind.Mechanism)
         .OfType<Mechanism>().Concat(MechanismCatalogue.All).Append(MechanismCatalogue.NodeBehind).Distinct();

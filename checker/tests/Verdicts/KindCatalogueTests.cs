@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
 
-public sealed class KindCatalogueTests
+internal sealed class KindCatalogueTests
 {
     [Test]
     public void Every_table_of_kinds_is_in_the_catalogue() => Assert.That(

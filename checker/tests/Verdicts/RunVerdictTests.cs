@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
 
-public sealed class RunVerdictTests
+internal sealed class RunVerdictTests
 {
     private static readonly RunRecord Nothing = new() { History = new History([]) };
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
 
-public sealed class VerdictFileTests
+internal sealed class VerdictFileTests
 {
     private const string Whole = """
         {"version":2,"verdict":"invalid","results":[

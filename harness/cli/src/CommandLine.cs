@@ -20,7 +20,7 @@ namespace Elastickv.Jepsen.Cli;
 /// prints one line to standard error and exits with 254; an internal error exits with 255. <see cref="Signals"/>
 /// handles Ctrl-C.
 /// </summary>
-public static class CommandLine
+internal static class CommandLine
 {
     private const string Summary = "Black-box tests for elastickv and its encryption at rest.";
 

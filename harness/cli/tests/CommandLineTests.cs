@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Cli.Tests;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CommandLineTests : IDisposable
+internal sealed class CommandLineTests : IDisposable
 {
     private readonly StringWriter _output = new();
     private readonly StringWriter _error = new();

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests;
 
-public sealed class LinuxOnlyTests
+internal sealed class LinuxOnlyTests
 {
     [TestCase("rollout")]
     [TestCase("scenario stale-leader")]

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>The local executable that provides the <c>encryption</c> admin commands.</summary>
@@ -7,8 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <param name="IsSubcommand">
 /// Whether the executable is the node binary, which has the commands under <c>admin</c>.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AdminTool(string Program, bool IsSubcommand)
+internal sealed record AdminTool(string Program, bool IsSubcommand)
 {
     public const string Name = "elastickv-admin";
 

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// Thrown when the cluster cannot be set up. The message gives the cause and remedy in one line; the CLI exits with
 /// code 254.
 /// </summary>
-public sealed class ClusterException : Exception
+internal sealed class ClusterException : Exception
 {
     public ClusterException()
     {

@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Result of an offline command of the node.</summary>
-public sealed record CommandResult(int ExitCode, string Output);
+internal sealed record CommandResult(int ExitCode, string Output);

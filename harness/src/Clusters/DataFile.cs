@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <summary>A file below a node's <c>--raftDataDir</c>.</summary>
 /// <param name="Path">Relative to that folder, with <c>/</c>.</param>
 /// <param name="Length">In bytes.</param>
-public sealed partial record DataFile(string Path, long Length)
+internal sealed partial record DataFile(string Path, long Length)
 {
     /// <summary>The argument of <c>find -printf</c> whose output <see cref="Parse"/> reads.</summary>
     internal const string FindFormat = @"%s %P\n";

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Go runtime constants shared by the process and Docker drivers.</summary>
-public static class GoRuntime
+internal static class GoRuntime
 {
     /// <summary>Names the folder to which a <c>-cover</c> build writes its counters when it exits.</summary>
     public const string CoverVariable = "GOCOVERDIR";

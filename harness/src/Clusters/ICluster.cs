@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// A set of nodes running as processes or containers. Disposing stops them and removes the cluster's temporary
 /// resources.
 /// </summary>
-public interface ICluster : IAsyncDisposable
+internal interface ICluster : IAsyncDisposable
 {
     IReadOnlyList<INode> Nodes { get; }
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// The directed links between nodes: every node-to-node connection (Raft, admin and forwarded Redis) runs through them.
 /// A link from a to b carries the bytes that a sends to b, on connections opened by either.
 /// </summary>
-public interface INetwork
+internal interface INetwork
 {
     /// <summary>The traffic counters of each directed link, used to verify that a partition blocked traffic.</summary>
     IReadOnlyList<LinkTraffic> Traffic { get; }

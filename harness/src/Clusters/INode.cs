@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// Controls and observes one node as a black box. Exits and refused starts are returned as results; only failures of
 /// the suite throw.
 /// </summary>
-public interface INode
+internal interface INode
 {
     /// <summary>The node's <c>--raftId</c>: <c>n1</c>, <c>n2</c>, …</summary>
     string Id { get; }

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>The faults applied to one directed link.</summary>
-public sealed record LinkCondition
+internal sealed record LinkCondition
 {
     public static LinkCondition Clear { get; } = new();
 

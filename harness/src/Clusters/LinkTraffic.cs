@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </param>
 /// <param name="Held">Connections that were opened during a cut and had to wait.</param>
 /// <param name="Reset">Connections that were reset by a fault.</param>
-public sealed record LinkTraffic(string From, string To, long Forwarded, long Blocked, long Held, long Reset)
+internal sealed record LinkTraffic(string From, string To, long Forwarded, long Blocked, long Held, long Reset)
 {
     /// <summary>Packets dropped by a packet filter; 0 for drivers that proxy streams.</summary>
     public long DroppedPackets { get; init; }

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <param name="Packets">
 /// Whether individual packets can be dropped or duplicated, which a stream proxy cannot do.
 /// </param>
-public sealed record MachineAbilities(bool Delays, bool Packets)
+internal sealed record MachineAbilities(bool Delays, bool Packets)
 {
     /// <summary>The reason why power loss cannot be simulated; null if it can.</summary>
     public string? PowerObstacle { get; init; }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </summary>
 /// <param name="ResyncsSidecar">Whether the node has the offline command <c>resync-sidecar</c>.</param>
 /// <param name="PlantsDefects">Whether the node accepts <c>--defect</c>.</param>
-public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
+internal sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 {
     /// <summary>Whether the node accepts a second KEK to replace the first.</summary>
     public bool ReplacesKek { get; init; }

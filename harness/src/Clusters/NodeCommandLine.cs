@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// Builds a node's command line from the flags listed in its <c>--help</c> (spec §12.1, §12.3). Supports both elastickv
 /// and the reference node.
 /// </summary>
-public sealed class NodeCommandLine
+internal sealed class NodeCommandLine
 {
     private const string ResyncCommand = "resync-sidecar";
     private const string DefectFlag = "defect";

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <param name="ExitCode">The exit code, or 128 plus the signal number.</param>
 /// <param name="Requested">Whether the suite ended it.</param>
 /// <param name="LastLine">The last line of its log.</param>
-public sealed record NodeExit(int ExitCode, bool Requested, string? LastLine)
+internal sealed record NodeExit(int ExitCode, bool Requested, string? LastLine)
 {
     /// <summary>Whether the process ended because its host went down.</summary>
     public bool WithHost { get; init; }

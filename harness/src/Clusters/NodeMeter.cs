@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Checker.Resources;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Measures a node's resource usage. A failed measurement returns null instead of throwing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class NodeMeter
+internal abstract class NodeMeter
 {
     private const string GoroutineText = "goroutine?debug=1";
     private const string HeapText = "heap?gc=1&debug=1";

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <param name="Id">The member's <c>--raftId</c>.</param>
 /// <param name="Raft">Its Raft and gRPC address, <c>host:port</c>.</param>
 /// <param name="Redis">Its Redis address, <c>host:port</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodePeer(string Id, string Raft, string Redis)
+internal sealed record NodePeer(string Id, string Raft, string Redis)
 {
     /// <summary>The member's Raft addresses in groups 2 and up.</summary>
     public ImmutableArray<string> OtherGroups { get; init; } = [];

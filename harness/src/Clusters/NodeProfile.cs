@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>What the build under test supports and how fast it is, probed and measured before the plan runs.</summary>
-public sealed record NodeProfile
+internal sealed record NodeProfile
 {
     /// <summary>The default profile before measurement: a fast node that implements every call.</summary>
     public static NodeProfile Assumed { get; } = new();

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// A node's startup settings. Paths and addresses are from the node's point of view, which differs from the suite's in
 /// a container.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeSettings
+internal sealed record NodeSettings
 {
     public required string Id { get; init; }
 

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-public enum NodeState
+internal enum NodeState
 {
     /// <summary>Never started, killed, or exited by itself.</summary>
     Stopped,

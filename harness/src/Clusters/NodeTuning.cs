@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// Cluster-wide node settings, such as snapshot and election parameters. Null keeps the node's default. Of the Raft
 /// variables, upstream's binary reads only the snapshot count.
 /// </summary>
-public sealed record NodeTuning
+internal sealed record NodeTuning
 {
     /// <summary>Heartbeats per election timeout, enough that one late heartbeat causes no election.</summary>
     private const int HeartbeatsPerElection = 6;

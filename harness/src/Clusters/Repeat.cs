@@ -4,7 +4,7 @@ using Polly.Retry;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Polling and retry helpers built on Polly.</summary>
-public static class Repeat
+internal static class Repeat
 {
     /// <summary>
     /// Polls until a result is acceptable or the limit has passed, and returns the last result. The limit never

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// Maps keys to Raft groups. Workload keys are a letter and a number. Letters are assigned round-robin, as are
 /// individual registers, bank accounts and lists, so that transactions span groups.
 /// </summary>
-public static class ShardLayout
+internal static class ShardLayout
 {
     public const int MaxGroups = 5;
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </summary>
 /// <param name="Program">The path of the executable.</param>
 /// <param name="RunDirectory">The folder of the run whose captures it works on.</param>
-public sealed record SnapshotTool(string Program, string RunDirectory)
+internal sealed record SnapshotTool(string Program, string RunDirectory)
 {
     public const string Name = "elastickv-snapshot-offload";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>A deviation from a node's normal start configuration, such as an operator error.</summary>
-public sealed record StartChange
+internal sealed record StartChange
 {
     /// <summary>
     /// The flag that makes a node join as a learner. elastickv requires it together with <see cref="Members"/>.

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Doctor;
 /// </summary>
 /// <param name="faults">The fault catalogue, used to report unsupported faults.</param>
 /// <param name="build">The digest of this build's reference node, as in its image's label; null if unknown.</param>
-public sealed class EngineExamination(TimeProvider time, string? build, ImmutableArray<Fault> faults)
+internal sealed class EngineExamination(TimeProvider time, string? build, ImmutableArray<Fault> faults)
 {
     private const string Subject = "Docker Engine";
     private const string NodeRemedy = "only the reference node needs it (make images); name your own image with --image";

@@ -2,4 +2,4 @@ namespace Elastickv.Jepsen.Harness.Doctor;
 
 /// <summary>The result of one preflight check.</summary>
 /// <param name="Remedy">The suggested fix; null if none is needed or possible.</param>
-public sealed record Examination(string Subject, Grade Grade, string Finding, string? Remedy = null);
+internal sealed record Examination(string Subject, Grade Grade, string Finding, string? Remedy = null);

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Doctor;
 
 /// <summary>Reports which faults a machine supports, with a reason and remedy for the others.</summary>
-public static class FaultExamination
+internal static class FaultExamination
 {
     private const string Subject = "faults";
 

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-public enum Grade
+internal enum Grade
 {
     Good,
 

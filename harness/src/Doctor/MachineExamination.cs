@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Doctor;
 
 /// <summary>Preflight checks of the local machine, for the process driver and the run store.</summary>
 /// <param name="store">The folder of all runs; need not exist yet.</param>
-public sealed class MachineExamination(string nodeBinary, string store)
+internal sealed class MachineExamination(string nodeBinary, string store)
 {
     private const int Ports = 4 * 3;
 

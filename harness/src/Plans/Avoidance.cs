@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>The workarounds and exclusions that keep a known bug from masking others. The verdict lists both.</summary>
-public sealed record Avoidance
+internal sealed record Avoidance
 {
     public string Issue { get; init; } = "";
 

@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>Checks an <see cref="Avoidance"/>. A misspelt one would silently avoid nothing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AvoidanceValidator
+internal static class AvoidanceValidator
 {
     private const int MaxEntries = 10_000;
     private const double MaxSeconds = 60;

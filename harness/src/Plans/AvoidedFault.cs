@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <param name="Fault">
 /// The name of a fault or of a group of faults, or <see cref="All"/>, <see cref="Restarts"/> or <see cref="Transfers"/>.
 /// </param>
-public sealed record AvoidedFault(string Fault)
+internal sealed record AvoidedFault(string Fault)
 {
     /// <summary>Selects every fault except those marked harmless.</summary>
     public const string All = "all";

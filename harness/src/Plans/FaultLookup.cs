@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-public static class FaultLookup
+internal static class FaultLookup
 {
     /// <exception cref="PlanException">No fault has that name.</exception>
     public static Fault Named(this ImmutableArray<Fault> faults, string name) =>

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>Finds the name that a user has misspelt.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NameHint
+internal static class NameHint
 {
     /// <summary>Returns "did you mean NAME?", or null if no known name is within two typing errors.</summary>
     public static string? Suggest(string? name, IEnumerable<string> known) => Suggest(name, known, 2);

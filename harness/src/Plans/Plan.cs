@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>The settings and steps of a run, stored in <c>plan.json</c> for replay.</summary>
-public sealed record Plan
+internal sealed record Plan
 {
     /// <summary>
     /// The version of the format that this suite writes. Version 2 added captures; version 3 scenarios and triggers that

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <summary>
 /// Builds a plan's step list. Each method returns the new step's id, which is generated unless the caller supplies one.
 /// </summary>
-public sealed class PlanBuilder
+internal sealed class PlanBuilder
 {
     private readonly List<Step> _steps = [];
     private int _faults;

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>Predicts which parts of a plan will go untested.</summary>
-public static class PlanCoverage
+internal static class PlanCoverage
 {
     /// <summary>
     /// The name that reports use for write forwarding by followers when a known issue leaves it untested.

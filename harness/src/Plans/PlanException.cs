@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// Thrown when a plan cannot be read or generated. The message gives the location, cause and remedy in one line; the
 /// CLI exits with code 254.
 /// </summary>
-public sealed class PlanException : Exception
+internal sealed class PlanException : Exception
 {
     public PlanException()
     {

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>Validates the ranges of a run's settings. The upper bounds reflect one machine's capacity.</summary>
-public static class PlanLimits
+internal static class PlanLimits
 {
     private const int MaxNodes = 9;
     private const int MaxSeconds = 86_400;

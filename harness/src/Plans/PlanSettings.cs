@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>The cluster, load and options of a run.</summary>
-public sealed record PlanSettings
+internal sealed record PlanSettings
 {
     public required int Nodes { get; init; }
 

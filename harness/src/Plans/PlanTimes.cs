@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-public static class PlanTimes
+internal static class PlanTimes
 {
     /// <summary>
     /// The typical time from a leader's failure to its successor's first entry, in election timeouts.

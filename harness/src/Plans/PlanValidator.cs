@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <summary>
 /// Checks that a plan's settings are within limits, its steps refer only to earlier ones, and every fault is healed.
 /// </summary>
-public static partial class PlanValidator
+internal static partial class PlanValidator
 {
     private const int MaxSteps = 10_000;
 

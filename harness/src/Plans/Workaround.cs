@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>The names of workarounds that let a run get past a known bug without excluding faults.</summary>
-public static class Workaround
+internal static class Workaround
 {
     /// <summary>Sets a stopped node's <c>raft_applied_index</c> to the index of its newest snapshot.</summary>
     public const string RaiseSidecarIndex = "raise-sidecar-index";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Runs;
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Runs;
 /// The election times that runs have measured on one build. A measurement takes up to two election timeouts, which
 /// later runs with the same settings can save.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ElectionTimes
+internal sealed class ElectionTimes
 {
     /// <summary>
     /// The number of measurements required, since one may be skewed by load or the randomized timeout.

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Runs;
 /// Probes the features and speed of a started cluster that has no encryption keys yet. Writes one Redis key and briefly
 /// isolates one follower, without changing the leader.
 /// </summary>
-public static class NodeProbe
+internal static class NodeProbe
 {
     private const int Writes = 5;
     private const int MinNodesToIsolateOne = 3;

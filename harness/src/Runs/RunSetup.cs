@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs;
 
 /// <summary>The plan, cluster, workload and output sinks that a <see cref="Runner"/> needs.</summary>
-public sealed record RunSetup
+internal sealed record RunSetup
 {
     public required Plan Plan { get; init; }
 

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Runs;
 /// <param name="Phase">The phase of the rollout, as its name; empty before the first.</param>
 /// <param name="Faults">The faults that are going on.</param>
 /// <param name="Counts">Completed operations so far.</param>
-public sealed record RunSnapshot(TimeSpan Elapsed, RunStage Stage, string Phase, ImmutableArray<string> Faults, OperationCounts Counts)
+internal sealed record RunSnapshot(TimeSpan Elapsed, RunStage Stage, string Phase, ImmutableArray<string> Faults, OperationCounts Counts)
 {
     /// <summary>What the run is waiting for, as phrases that follow "waiting for".</summary>
     public ImmutableArray<string> Awaiting { get; init; } = [];

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Runs;
 
-public enum RunStage
+internal enum RunStage
 {
     Starting,
     Running,

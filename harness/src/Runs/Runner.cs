@@ -20,7 +20,7 @@ namespace Elastickv.Jepsen.Harness.Runs;
 /// Executes a plan: starts and probes the cluster, runs clients during the plan's steps, heals all faults, checks
 /// liveness, performs final reads, and captures the disks. Records a history and a timeline.
 /// </summary>
-public sealed class Runner
+internal sealed class Runner
 {
     /// <summary>The multiple of its time limit that a delayed run may take before its plan is cut off.</summary>
     private const double TimeLimitFactor = 2.5;

@@ -9,7 +9,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
 /// <summary>Each driver captures and restores every name of a regular file, with its bytes, holes and mode.</summary>
-public sealed class CaptureContractTests
+internal sealed class CaptureContractTests
 {
     private const string Create = """
         mkdir -p store checkpoint

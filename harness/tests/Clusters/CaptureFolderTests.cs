@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public sealed class CaptureFolderTests
+internal sealed class CaptureFolderTests
 {
     [Test]
     public async Task A_completed_capture_is_kept()

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public sealed class DataFileTests
+internal sealed class DataFileTests
 {
     [TestCase("n1/snap/0000000000000002-0000000000000181.snap", ExpectedResult = 0x181UL)]
     [TestCase("n1-successor/group-1/snap/0000000000000002-00000000000000af.snap", ExpectedResult = 0xafUL)]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class DeadlineTests
+internal sealed class DeadlineTests
 {
     private readonly ManualTime _time = new();
 

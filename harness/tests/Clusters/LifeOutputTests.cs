@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public class LifeOutputTests
+internal class LifeOutputTests
 {
     private static IEnumerable<string> Logged => Enumerable.Range(0, 1000).Select(number => $"2026/01/02 03:04:05 line {number}");
 

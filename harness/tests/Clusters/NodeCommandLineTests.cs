@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public sealed class NodeCommandLineTests
+internal sealed class NodeCommandLineTests
 {
     private const string UpstreamHelp = "Usage of elastickv:\n  -address string\n    \tTCP host+port (default \"localhost:50051\")\n  -dynamoAddress string\n  -pprofAddress string\n";
 

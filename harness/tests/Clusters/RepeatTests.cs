@@ -4,7 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RepeatTests
+internal sealed class RepeatTests
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 

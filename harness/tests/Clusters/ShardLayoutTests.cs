@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public sealed class ShardLayoutTests
+internal sealed class ShardLayoutTests
 {
     [Test]
     public void The_ranges_cover_all_keys_without_a_gap([Range(2, ShardLayout.MaxGroups)] int groups)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public sealed class SparseCopyTests
+internal sealed class SparseCopyTests
 {
     [TestCase(0, 0)]
     [TestCase(1000, 0)]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public class StartChangeTests
+internal class StartChangeTests
 {
     private static readonly ImmutableArray<string> Line = ["--raftId", "n1", "--raftBootstrap", "--encryption-enabled", "--kekFile", "kek", "--encryptionSidecarPath", "keys.json"];
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
-public class StartReadinessTests
+internal class StartReadinessTests
 {
     [TestCase(false, false)]
     [TestCase(true, true)]

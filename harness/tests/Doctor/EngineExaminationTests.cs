@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 
 [Category("Slow")]
-public sealed class EngineExaminationTests
+internal sealed class EngineExaminationTests
 {
     [Test]
     public async Task The_preflight_check_probes_a_real_engine_and_leaves_no_container()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 
-public sealed class FaultExaminationTests
+internal sealed class FaultExaminationTests
 {
     [TestCase(true)]
     [TestCase(false)]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Doctor;
 
 namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 
-public sealed class MachineCheckTests
+internal sealed class MachineCheckTests
 {
     [TestCase(20, true)]
     [TestCase(100, false)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Doctor;
 
 namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 
-public sealed class MachineExaminationTests
+internal sealed class MachineExaminationTests
 {
     [Test]
     public void An_existing_binary_passes_the_preflight_check()

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ShortageWatchTests : IDisposable
+internal sealed class ShortageWatchTests : IDisposable
 {
     private readonly TestFolder _root = new();
     private long _files = 5000;

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Tests.Plans;
 
-public sealed class KeyLifecycleTests
+internal sealed class KeyLifecycleTests
 {
     [TestCase("rotate-storage:5 rotate-raft:6 rewrite-values retire-storage-key:3 rewrite-values retire-raft-key:2 retire-storage-key:1", true)]
     [TestCase("rewrap-keys rotate-raft:9 retire-raft-key:4", true)]

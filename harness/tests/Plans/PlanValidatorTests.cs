@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Harness.Tests.Plans.PlanSample;
 
 namespace Elastickv.Jepsen.Harness.Tests.Plans;
 
-public class PlanValidatorTests
+internal class PlanValidatorTests
 {
     [Test]
     public void A_fault_that_never_ends_is_refused() => Refuses(Of(Kill("f1", "leader")), "f1 never ends");

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Tests.Plans;
 
-public class SettingTableTests
+internal class SettingTableTests
 {
     private static readonly PlanSettings Usual = new()
     {

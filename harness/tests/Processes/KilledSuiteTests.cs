@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 namespace Elastickv.Jepsen.Harness.Tests.Processes;
 
 [Category("Slow")]
-public sealed class KilledSuiteTests
+internal sealed class KilledSuiteTests
 {
     [Test]
     public async Task Nothing_survives_a_suite_that_was_killed_once_the_next_run_begins()

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs;
 
-public class NodeProbeTests
+internal class NodeProbeTests
 {
     [Test]
     public async Task The_probe_finds_missing_calls_and_the_median_write_and_leaves_the_cluster_as_it_was()

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs;
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Parallelizable(ParallelScope.All)]
 [Category("Slow")]
-public class RunnerTests
+internal class RunnerTests
 {
     private readonly MemoryCluster _cluster = new();
     private readonly ConcurrentQueue<Operation> _history = new();

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs;
 
-public class StoreWatchTests
+internal class StoreWatchTests
 {
     [TestCase(4096L, null, true)]
     [TestCase(3L << 20, null, false)]

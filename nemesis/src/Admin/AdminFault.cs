@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Admin;
 /// Base class for faults that misuse a rollout admin call and record the response. The cluster must keep working, and
 /// nothing needs healing.
 /// </summary>
-public abstract record AdminFault : Fault
+internal abstract record AdminFault : Fault
 {
     /// <summary>The timeout of an admin call, before scaling.</summary>
     protected static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);

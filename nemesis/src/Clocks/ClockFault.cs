@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Clocks;
 /// Base class for faults that skew one node's wall clock, but not the host's. Timestamps, expiry and lease reads must
 /// not yield stale values.
 /// </summary>
-public abstract record ClockFault : NodeFault
+internal abstract record ClockFault : NodeFault
 {
     /// <summary>
     /// The clock offsets to choose from, in seconds, both within and beyond the lease and clock ceiling tolerances.

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
@@ -6,8 +5,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Clocks;
 
 /// <summary>Base class for faults that change a node's clock offset every 50 ms until healed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record MovingClockFault : ClockFault
+internal abstract record MovingClockFault : ClockFault
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(50);
     private Repetitions? _moves;

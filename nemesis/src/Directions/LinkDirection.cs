@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-public enum LinkDirection
+internal enum LinkDirection
 {
     /// <summary>Traffic from other nodes to the target.</summary>
     Inbound,

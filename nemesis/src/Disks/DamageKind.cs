@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
-public enum DamageKind
+internal enum DamageKind
 {
     Flipped,
 

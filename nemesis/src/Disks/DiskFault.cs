@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
 /// <summary>Base class for disk faults that require each node to have its own file system.</summary>
-public abstract record DiskFault : NodeFault
+internal abstract record DiskFault : NodeFault
 {
     public sealed override string Group => "disk";
 

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Calls a rollout step with a deadline that may expire before, during or after its proposal. Either way, no cleartext
 /// entry may follow a cutover and writes must resume (D-52, D-53, H-11).
 /// </summary>
-public sealed record AdminCutShort : AdminFault
+internal sealed record AdminCutShort : AdminFault
 {
     public override string Name => "admin-cut-short";
 

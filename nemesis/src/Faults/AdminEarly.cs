@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Requests the retirement of a key that is still in use, or a rewrap under a KEK that some nodes lack. The leader must
 /// reject it (D-164 to D-166).
 /// </summary>
-public sealed record AdminEarly : Fault
+internal sealed record AdminEarly : Fault
 {
     public const string Retirement = "a retirement of the key that old values are sealed under";
     public const string Rewrap = "a rewrap under a KEK that not every node has";

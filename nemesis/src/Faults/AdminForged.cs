@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Sends the leader a fixed set of invalid admin calls, which it must reject because they could halt all nodes if
 /// committed (H-04, H-05, D-07, D-27, D-125, D-140 to D-147).
 /// </summary>
-public sealed record AdminForged : Fault
+internal sealed record AdminForged : Fault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -10,8 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Sends a rollout step to every follower. Each must reject it (D-183), or the nodes' keys diverge.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AdminMisdirected : AdminFault
+internal sealed record AdminMisdirected : AdminFault
 {
     public override string Name => "admin-misdirected";
 

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Fuzzes the leader with random invalid admin calls, recording every accepted call and the last rejection (D-140,
 /// D-143).
 /// </summary>
-public sealed record AdminRandom : Fault
+internal sealed record AdminRandom : Fault
 {
     private const int MaxCalls = 100_000;
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);

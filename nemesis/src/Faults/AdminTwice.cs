@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Sends one rollout step twice concurrently with different keys, then repeats it. It must take effect only once (H-05,
 /// D-145, D-160, D-185), which a check made only before proposing does not ensure.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AdminTwice : AdminFault
+internal sealed record AdminTwice : AdminFault
 {
     public override string Name => "admin-twice";
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Gradually skews a node's wall clock up to <see cref="ClockFault.Seconds"/>, mostly in steps too small for jump
 /// detection.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClockDrift : MovingClockFault
+internal sealed record ClockDrift : MovingClockFault
 {
     private static readonly TimeSpan Drifting = TimeSpan.FromSeconds(2);
 

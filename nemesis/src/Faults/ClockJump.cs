@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Clocks;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Nemesis.Clocks;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Shifts a node's wall clock by a fixed offset until the fault is healed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClockJump : ClockFault
+internal sealed record ClockJump : ClockFault
 {
     public override string Name => "clock-jump";
 

@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Alternates a node's wall clock between the correct and a skewed time every 50 ms.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClockStrobe : MovingClockFault
+internal sealed record ClockStrobe : MovingClockFault
 {
     public override string Name => "clock-strobe";
 

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Stops every node, backs up and wipes its files, and restores them. Each node is first started without the KEK, which
 /// must fail.
 /// </summary>
-public sealed record ColdRestore : Fault
+internal sealed record ColdRestore : Fault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);

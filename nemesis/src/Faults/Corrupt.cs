@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Corrupts bytes on a stopped node's disk and restarts it. The node may refuse to start or return errors, but must
 /// never return a wrong value or report a stored key as missing (D-11 to D-19, D-58).
 /// </summary>
-public sealed record Corrupt : SpoiltDiskFault
+internal sealed record Corrupt : SpoiltDiskFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Kills a node repeatedly, each time as soon as it is up. Every start raises its nonce epochs and may rewrite its
 /// sidecar, with few entries in between (D-04, D-05, D-85).
 /// </summary>
-public sealed record CrashLoop : NodeFault
+internal sealed record CrashLoop : NodeFault
 {
     private const int MaxKills = 50;
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Fills a node's disk temporarily. The node may reject requests or exit, but must keep acknowledged writes, leave no
 /// partial files, and restart unaided once space is freed (D-80, D-81).
 /// </summary>
-public sealed record DiskFull : DiskFault
+internal sealed record DiskFull : DiskFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Rolls a follower's whole disk back, like a restored VM snapshot. The node must either refuse to run, or lose no
 /// write and reuse no nonce (K3). A follower is used because only an established leader can detect the lost entries.
 /// </summary>
-public sealed record DiskRollback : SpoiltDiskFault
+internal sealed record DiskRollback : SpoiltDiskFault
 {
     /// <summary>How long the node runs as leader or on its rolled-back disk before the fault proceeds.</summary>
     private static readonly TimeSpan ServeTime = TimeSpan.FromSeconds(1.5);

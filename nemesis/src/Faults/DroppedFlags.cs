@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Starts an encrypted node without some of its encryption flags. It must refuse rather than continue in cleartext
 /// (H-09, D-102 to D-104).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DroppedFlags : MisstartFault
+internal sealed record DroppedFlags : MisstartFault
 {
     internal const string All = "without any flag of encryption";
 

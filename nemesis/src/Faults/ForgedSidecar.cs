@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Kills a node and makes its <c>keys.json</c> invalid. It must refuse to start without changing any file, and start
 /// once the original is restored (D-88, D-105, D-107 to D-111).
 /// </summary>
-public sealed record ForgedSidecar : NodeFault, IHasWays
+internal sealed record ForgedSidecar : NodeFault, IHasWays
 {
     /// <summary>The names of all supported ways to make the sidecar invalid.</summary>
     public static ImmutableArray<string> Ways => SidecarForgeries.All;

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Stops client requests to the target nodes. If the target is the leader, all writes are forwarded; if it is every
 /// node, only internal entries reach the log.
 /// </summary>
-public sealed record Idle : Fault
+internal sealed record Idle : Fault
 {
     private const int Resets = 4;
 

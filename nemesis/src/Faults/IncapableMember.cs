@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Requests the key bootstrap while one member runs without a KEK. The leader must reject it, since that member could
 /// not apply it (H-06, D-40, D-42, D-186).
 /// </summary>
-public sealed record IncapableMember : FlaglessFault
+internal sealed record IncapableMember : FlaglessFault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(6);
 

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// unreachable address. The leader must reject it. An existing node is removed and wiped for this, and rejoins
 /// afterwards.
 /// </summary>
-public sealed record IncapableNewcomer : MembershipFault
+internal sealed record IncapableNewcomer : MembershipFault
 {
     public const string Keyless = "without a KEK";
     public const string Colliding = "with the nonces of another";

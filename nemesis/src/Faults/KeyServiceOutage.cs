@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Makes the key service unreachable, slow or denying for all nodes. A starting node must refuse unless the service is
 /// only slow. Running nodes may wait or halt, but must not store cleartext and must recover.
 /// </summary>
-public sealed record KeyServiceOutage : Fault
+internal sealed record KeyServiceOutage : Fault
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Kills a node with SIGKILL, and restarts it when the fault ends.</summary>
-public sealed record Kill : NodeFault
+internal sealed record Kill : NodeFault
 {
     public override string Name => "kill";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Kills all nodes at once. They must restart whichever entry ends their log, and a majority must hold every
 /// acknowledged write.
 /// </summary>
-public sealed record KillAll : NodeFault
+internal sealed record KillAll : NodeFault
 {
     public override string Name => "kill-all";
 

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Restarts a node with a crash point between two disk operations (write, fsync, rename), which an external kill rarely
 /// hits. It must then recover (D-47, D-80, D-84, D-85).
 /// </summary>
-public sealed record KillAtStep : NodeFault
+internal sealed record KillAtStep : NodeFault
 {
     private const int MaxStep = 10_000;
 

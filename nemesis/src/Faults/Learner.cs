@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Removes a running node and adds it back as a learner, which must follow the rollout and register as a writer like
 /// any voter (D-41, D-121, D-127).
 /// </summary>
-public sealed record Learner : MembershipFault
+internal sealed record Learner : MembershipFault
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Limits the bandwidth of a node's links, so that heartbeats queue behind entries and snapshots.</summary>
-public sealed record NarrowLink : LinkFault
+internal sealed record NarrowLink : LinkFault
 {
     public override string Name => "narrow-link";
 

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Restarts a node for a permanent KEK rotation (spec §9): with both KEKs before the rewrap, or only the new KEK after
 /// it. In the second case, first checks that the old KEK is refused.
 /// </summary>
-public sealed record NewKek : NodeFault
+internal sealed record NewKek : NodeFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Links;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Drops a fraction of the packets between the targets and the other nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PacketLoss : PacketFault
+internal sealed record PacketLoss : PacketFault
 {
     public override string Name => "packet-loss";
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Links;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>A minority is cut off from the majority, in both directions.</summary>
-public sealed record PartitionHalves : PartitionFault
+internal sealed record PartitionHalves : PartitionFault
 {
     public override string Name => "partition-halves";
 

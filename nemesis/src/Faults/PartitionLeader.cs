@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>One node, as a rule the leader, is cut off from all others in both directions, for longer than an election takes.</summary>
-public sealed record PartitionLeader : PartitionFault
+internal sealed record PartitionLeader : PartitionFault
 {
     public override string Name => "partition-leader";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Links;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Drops a node's inbound or outbound peer traffic, but not both.</summary>
-public sealed record PartitionOneWay : PartitionFault
+internal sealed record PartitionOneWay : PartitionFault
 {
     public override string Name => "partition-one-way";
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Links;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>The targets, and then the other nodes, form a ring in which each reaches only its neighbours.</summary>
-public sealed record PartitionRing : PartitionFault
+internal sealed record PartitionRing : PartitionFault
 {
     public override string Name => "partition-ring";
 

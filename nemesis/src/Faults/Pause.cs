@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
 using Elastickv.Jepsen.Nemesis.Witnesses;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Freezes a node with SIGSTOP, leaving its connections open, and resumes it when the fault ends.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Pause : NodeFault
+internal sealed record Pause : NodeFault
 {
     public override string Name => "pause";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Simulates a power failure by killing a node and discarding its unsynced data. This exposes lost writes, a stale
 /// sidecar, a torn WAL and reused epochs (D-05, D-80, D-81).
 /// </summary>
-public sealed record PowerLoss : DiskFault
+internal sealed record PowerLoss : DiskFault
 {
     private const int AllOneIn = 4;
 

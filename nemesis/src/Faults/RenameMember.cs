@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Wipes a node and rejoins it under a new id, then again under its original id, which has already used nonces (D-121,
 /// D-128, D-129).
 /// </summary>
-public sealed record RenameMember : MembershipFault
+internal sealed record RenameMember : MembershipFault
 {
     public override string Name => "rename-member";
 

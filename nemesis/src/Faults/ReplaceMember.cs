@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Removes and wipes a node, then rejoins it under the same id. It catches up from a snapshot and must not reuse its
 /// earlier nonces (D-61, D-121, D-128, D-130).
 /// </summary>
-public sealed record ReplaceMember : MembershipFault
+internal sealed record ReplaceMember : MembershipFault
 {
     public override string Name => "replace-member";
 

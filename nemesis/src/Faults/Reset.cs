@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Resets every TCP connection between the targets and the other nodes, once.</summary>
-public sealed record Reset : LinkFault
+internal sealed record Reset : LinkFault
 {
     public override string Name => "reset";
 

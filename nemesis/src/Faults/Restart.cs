@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Stops a node with SIGTERM and restarts it. Without a signal handler, this equals a kill.</summary>
-public sealed record Restart : NodeFault
+internal sealed record Restart : NodeFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Sends malformed and incomplete requests to a node's Redis port. The node must not crash and must keep serving other
 /// clients.
 /// </summary>
-public sealed record RogueClient : NodeFault
+internal sealed record RogueClient : NodeFault
 {
     private const int Pipelined = 10_000;
 

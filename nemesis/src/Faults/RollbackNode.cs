@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>
 /// Runs the previous build on a disk that the build under test has written, and upgrades the node again.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RollbackNode : BuildFault
+internal sealed record RollbackNode : BuildFault
 {
     public override string Name => "rollback-node";
 

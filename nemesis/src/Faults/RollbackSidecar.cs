@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>The node is killed and an earlier <c>keys.json</c> of its own put back, as after a restore from a backup. It must refuse to start until the file is rebuilt.</summary>
-public sealed record RollbackSidecar : NodeFault
+internal sealed record RollbackSidecar : NodeFault
 {
     public override string Name => "rollback-sidecar";
 

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>
 /// Restarts a node with <c>--encryption-rotate-on-startup</c> and makes it leader, then restarts it without the flag.
 /// </summary>
-public sealed record RotateOnStartup : NodeFault
+internal sealed record RotateOnStartup : NodeFault
 {
     private const ulong LeastEntries = 20;
 

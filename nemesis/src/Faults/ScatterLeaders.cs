@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Gives the Raft groups different leaders, and tries a write to every group through every node. If some fail, it gathers
 /// the leaders on one node and tries again, which tells whether their placement was the reason.
 /// </summary>
-public sealed record ScatterLeaders : NodeFault
+internal sealed record ScatterLeaders : NodeFault
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(1);

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Repeatedly stalls a node's disk writes and syncs. Replies may be late, but rejected writes must not appear later and
 /// acknowledged ones must be durable (D-80, D-182).
 /// </summary>
-public sealed record SlowDisk : DiskFault
+internal sealed record SlowDisk : DiskFault
 {
     private const double MaxSeconds = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Adds latency to all traffic between the targets and the other nodes.</summary>
-public sealed record SlowLink : LinkFault
+internal sealed record SlowLink : LinkFault
 {
     public override string Name => "slow-link";
 

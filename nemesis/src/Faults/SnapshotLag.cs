@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Partitions a follower until the log is compacted past it, so that it must install a snapshot whose keys it may not
 /// know (H-03, D-61, D-67). Connections are reset before healing, to drop buffered entries.
 /// </summary>
-public sealed record SnapshotLag : PartitionFault
+internal sealed record SnapshotLag : PartitionFault
 {
     /// <summary>The entries between two snapshots of the suite's nodes, in all Raft groups together.</summary>
     private const int SnapshotCount = 500;

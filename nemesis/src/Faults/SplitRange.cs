@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Splits a range of keys that clients use. A split cannot be undone.</summary>
-public sealed record SplitRange : NodeFault
+internal sealed record SplitRange : NodeFault
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Kills a node and leaves a partial record at the end of its WAL. That record was never acknowledged, so the node must
 /// discard it and start.
 /// </summary>
-public sealed record TornWrite : NodeFault
+internal sealed record TornWrite : NodeFault
 {
     public override string Name => "torn-write";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Transfers leadership away and back, to test the state that a process keeps between its terms: nonces, leases, the
 /// cutover and queued proposals.
 /// </summary>
-public sealed record TransferBack : NodeFault
+internal sealed record TransferBack : NodeFault
 {
     public override string Name => "transfer-back";
 

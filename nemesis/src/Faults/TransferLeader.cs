@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Requests one leadership transfer from the current leader.</summary>
-public sealed record TransferLeader : NodeFault
+internal sealed record TransferLeader : NodeFault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(2);
 

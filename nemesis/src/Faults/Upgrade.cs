@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Simulates the phase 0 upgrade: before the key bootstrap, runs a node without encryption flags and then restarts it
 /// with them.
 /// </summary>
-public sealed record Upgrade : FlaglessFault
+internal sealed record Upgrade : FlaglessFault
 {
     public override string Name => "upgrade";
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>Stops a node that runs the previous build, and starts the build under test on its disk.</summary>
-public sealed record UpgradeNode : BuildFault
+internal sealed record UpgradeNode : BuildFault
 {
     public override string Name => "upgrade-node";
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>The node is killed and its <c>keys.json</c> removed. It must refuse to start until the file is rebuilt from the leader.</summary>
-public sealed record WipeSidecar : NodeFault
+internal sealed record WipeSidecar : NodeFault
 {
     public override string Name => "wipe-sidecar";
 

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// Every write to one part of a node's disk fails, while the rest works. The node may refuse requests or exit. It must
 /// acknowledge nothing that it could not store, and start without help once the disk works again.
 /// </summary>
-public sealed record WriteError : DiskFault
+internal sealed record WriteError : DiskFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);

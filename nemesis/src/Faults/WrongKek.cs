@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>
 /// Starts a node with a wrong, missing, malformed or world-readable KEK file, which it must refuse (D-96, D-98, D-99).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WrongKek : MisstartFault
+internal sealed record WrongKek : MisstartFault
 {
     private const UnixFileMode Readable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Nemesis.Links;
 /// <summary>
 /// Base class for faults on the links between the targets and the other nodes. Client connections are unaffected.
 /// </summary>
-public abstract record LinkFault : Fault
+internal abstract record LinkFault : Fault
 {
     public override string Group => "network";
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Links;
 /// <summary>
 /// Base class for faults that affect a random fraction of the packets between the targets and the other nodes.
 /// </summary>
-public abstract record PacketFault : LinkFault
+internal abstract record PacketFault : LinkFault
 {
     /// <summary>The fraction of packets affected, strictly between 0 and 1.</summary>
     [JsonRequired]

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Links;
 /// <summary>
 /// Base class for faults that partition the targets from the other nodes. Healing reports how much traffic was blocked.
 /// </summary>
-public abstract record PartitionFault : LinkFault
+internal abstract record PartitionFault : LinkFault
 {
     private BlockedTraffic? _before;
 

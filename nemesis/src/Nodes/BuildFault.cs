@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>Base class for faults that switch a node between the previous build and the build under test.</summary>
-public abstract record BuildFault : NodeFault
+internal abstract record BuildFault : NodeFault
 {
     public override bool OnlyByName => true;
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// Base class for faults that run a node without encryption flags before the key bootstrap. After the bootstrap they do
 /// nothing; <c>dropped-flags</c> covers that case.
 /// </summary>
-public abstract record FlaglessFault : NodeFault
+internal abstract record FlaglessFault : NodeFault
 {
     private readonly ConcurrentDictionary<string, byte> _changed = new(StringComparer.Ordinal);
 

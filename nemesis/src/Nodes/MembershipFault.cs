@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// Base class for faults that remove and re-add one member. They are skipped, with a note, if the others would lack a
 /// quorum.
 /// </summary>
-public abstract record MembershipFault : NodeFault
+internal abstract record MembershipFault : NodeFault
 {
     private const int LeastNodes = 3;
 

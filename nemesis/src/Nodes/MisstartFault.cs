@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// Base class for faults that restart a node with an invalid configuration, which it must refuse without changing its
 /// files.
 /// </summary>
-public abstract record MisstartFault : NodeFault, IHasWays
+internal abstract record MisstartFault : NodeFault, IHasWays
 {
     public override string Group => "keys";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>Base class for faults that are injected into and healed on each target node independently.</summary>
-public abstract record NodeFault : Fault
+internal abstract record NodeFault : Fault
 {
     protected static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(2);
 

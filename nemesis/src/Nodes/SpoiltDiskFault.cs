@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// Base class for faults that restart a node on corrupted or outdated files. It may refuse to run, but must never serve
 /// a wrong value. Healing replaces it, since its Raft state cannot be trusted.
 /// </summary>
-public abstract record SpoiltDiskFault : MembershipFault
+internal abstract record SpoiltDiskFault : MembershipFault
 {
     public sealed override string Group => "disk";
 

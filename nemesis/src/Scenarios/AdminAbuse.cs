@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -10,8 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Sends misdirected, duplicate, forged and random admin calls in every rollout phase.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AdminAbuse : Scenario
+internal sealed class AdminAbuse : Scenario
 {
     public override string Name => "admin-abuse";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Upgrades nodes one by one during the rollout, so that two builds share the cluster. Without <c>--upgrade-from</c>,
 /// both are the build under test.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BuildUpgrade : Scenario
+internal sealed class BuildUpgrade : Scenario
 {
     public override string Name => "build-upgrade";
 

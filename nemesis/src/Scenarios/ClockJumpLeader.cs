@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Skews the leader's clock before leadership transfers and a full restart, to check that later writes still supersede
 /// earlier ones.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClockJumpLeader : Scenario
+internal sealed class ClockJumpLeader : Scenario
 {
     private static readonly double[] Jumps = [5, -5, 3600, -3600];
 

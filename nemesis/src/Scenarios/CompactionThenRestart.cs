@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Restarts each node after the rollout's entries have been compacted away, which must not be mistaken for data loss.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CompactionThenRestart : Scenario
+internal sealed class CompactionThenRestart : Scenario
 {
     public override string Name => "compaction-then-restart";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Repeatedly kills the coordinator of cross-group transactions under load, to interrupt them between prepare and
 /// commit.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CoordinatorKilled : Scenario
+internal sealed class CoordinatorKilled : Scenario
 {
     private const int Kills = 8;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Times out Raft cutover calls between proposal and apply; writes must continue either way. The leader's links are
 /// delayed to widen that window.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CutoverCutShort : Scenario
+internal sealed class CutoverCutShort : Scenario
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(0.04);
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Kills the leader while followers hold the Raft cutover entry without knowing that it is committed (H-01). Slow links
 /// widen the window in which the new leader has not applied it.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CutoverInherited : Scenario
+internal sealed class CutoverInherited : Scenario
 {
     public override string Name => "cutover-inherited";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Corrupts a follower's store, snapshots, WAL and sidecar in turn, to check that it never serves damaged data.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DamagedDisk : Scenario
+internal sealed class DamagedDisk : Scenario
 {
     public override string Name => "damaged-disk";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Rolls a node's whole disk back to an earlier phase. Its files stay consistent with each other, so only its peers can
 /// detect this.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DiskRestored : Scenario
+internal sealed class DiskRestored : Scenario
 {
     public override string Name => "disk-restored";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Resets connections while writes are forwarded to the leader, to catch retries that apply a write twice and resurrect
 /// an old value.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DuplicateForward : Scenario
+internal sealed class DuplicateForward : Scenario
 {
     public override string Name => "duplicate-forward";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Runs the rollout under DynamoDB item updates and transactions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DynamoItems : Scenario
+internal sealed class DynamoItems : Scenario
 {
     public override string Name => "dynamodb-items";
 

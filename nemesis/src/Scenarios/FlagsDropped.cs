@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Starts an encrypted node with each combination of missing encryption flags. It must refuse rather than run in
 /// cleartext.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FlagsDropped : Scenario
+internal sealed class FlagsDropped : Scenario
 {
     public override string Name => "flags-dropped";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Makes a follower skip the key bootstrap entry by installing a snapshot, which holds no keys.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FollowerMissesBootstrap : Scenario
+internal sealed class FollowerMissesBootstrap : Scenario
 {
     public override string Name => "follower-misses-bootstrap";
 

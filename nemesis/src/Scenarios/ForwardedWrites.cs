@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -10,8 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Routes all client requests through followers, to check that forwarded writes are encrypted.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ForwardedWrites : Scenario
+internal sealed class ForwardedWrites : Scenario
 {
     public override string Name => "forwarded-writes";
 

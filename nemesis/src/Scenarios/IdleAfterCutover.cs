@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Pauses all clients for two lease periods after the Raft cutover, to check that internal entries such as clock leases
 /// are encrypted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class IdleAfterCutover : Scenario
+internal sealed class IdleAfterCutover : Scenario
 {
     public override string Name => "idle-after-cutover";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Checks that the leader rejects a bootstrap while a member lacks the KEK, and later rejects new members that could
 /// not use the keys safely.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class IncapableJoins : Scenario
+internal sealed class IncapableJoins : Scenario
 {
     public override string Name => "incapable-joins";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,8 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Starts a node with each kind of invalid KEK file, which it must refuse before writing anything.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KekMatrix : Scenario
+internal sealed class KekMatrix : Scenario
 {
     public override string Name => "kek-matrix";
 

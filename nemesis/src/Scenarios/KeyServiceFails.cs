@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Fails the key service during starts and rotations. A follower is paused so that it applies the rotation during the
 /// outage, after the leader has validated the key.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KeyServiceFails : Scenario
+internal sealed class KeyServiceFails : Scenario
 {
     public override string Name => "key-service-fails";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Crashes a node between successive writes to its log, sidecar and store. Requires a node with crash points.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KilledAtEachStep : Scenario
+internal sealed class KilledAtEachStep : Scenario
 {
     /// <summary>
     /// The disk operations at which to crash. The first few belong to startup, which writes the sidecar.

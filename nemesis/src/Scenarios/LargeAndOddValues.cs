@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Runs the rollout with values whose length or first byte resembles an envelope, to catch code that guesses whether a
 /// value is encrypted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LargeAndOddValues : Scenario
+internal sealed class LargeAndOddValues : Scenario
 {
     /// <summary>
     /// The maximum requests per second. Low because values average 20 kB and each node writes them twice.

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Transfers leadership repeatedly during the Raft cutover, so that proposals of several leaders are in flight.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeaderFlipsInCutover : Scenario
+internal sealed class LeaderFlipsInCutover : Scenario
 {
     public override string Name => "leader-flips-in-cutover";
 

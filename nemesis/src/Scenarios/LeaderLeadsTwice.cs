@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Transfers leadership away and back after each rollout step, to check that a re-elected process uses fresh nonces and
 /// current keys.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeaderLeadsTwice : Scenario
+internal sealed class LeaderLeadsTwice : Scenario
 {
     public override string Name => "leader-leads-twice";
 

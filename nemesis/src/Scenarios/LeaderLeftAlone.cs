@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Kills both followers and restarts one, so that the old leader is re-elected with uncommitted entries from an earlier
 /// term (Raft §5.4.2).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeaderLeftAlone : Scenario
+internal sealed class LeaderLeftAlone : Scenario
 {
     public override string Name => "leader-left-alone";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Checks that writes succeed when the Raft groups have leaders on different nodes, as elections eventually cause.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeadersApart : Scenario
+internal sealed class LeadersApart : Scenario
 {
     public override string Name => "leaders-apart";
 

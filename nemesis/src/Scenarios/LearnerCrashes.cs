@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Kills a learner as soon as it reports its first snapshot, which must then be durable. Runs before data keys exist,
 /// so that missing keys cannot mask the result.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LearnerCrashes : Scenario
+internal sealed class LearnerCrashes : Scenario
 {
     /// <summary>
     /// The number of kills. Several are needed because an internal entry, appended about once a second, may arrive

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -10,8 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Adds a learner mid-rollout, to check that it applies every step and registers as a writer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LearnerJoinsLate : Scenario
+internal sealed class LearnerJoinsLate : Scenario
 {
     public override string Name => "learner-joins-late";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Pauses a leader beyond its read lease. The lease is the election timeout minus 300 ms (spec §13.2), so this needs a
 /// longer timeout than other scenarios.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeaseOutslept : Scenario
+internal sealed class LeaseOutslept : Scenario
 {
     public override string Name => "lease-outslept";
 

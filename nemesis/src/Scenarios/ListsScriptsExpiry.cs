@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Runs the rollout under lists, scripts and TTLs, to check that multi-row updates are atomic, applied once and expire
 /// on time.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ListsScriptsExpiry : Scenario
+internal sealed class ListsScriptsExpiry : Scenario
 {
     /// <summary>The size of written values in bytes, well above the envelope's overhead.</summary>
     private const int ValueSize = 300;

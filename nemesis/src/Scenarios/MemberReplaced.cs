@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Wipes and re-adds each node, so that it catches up from a snapshot under an id that has already used nonces.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MemberReplaced : Scenario
+internal sealed class MemberReplaced : Scenario
 {
     public override string Name => "member-replaced";
 

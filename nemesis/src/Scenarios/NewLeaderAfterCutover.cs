@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Kills the leader right after the Raft cutover. Its successor must encrypt proposals even if it has not yet applied
 /// that entry.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NewLeaderAfterCutover : Scenario
+internal sealed class NewLeaderAfterCutover : Scenario
 {
     public override string Name => "new-leader-after-cutover";
 

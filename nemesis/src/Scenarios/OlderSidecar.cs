@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Restores a valid but outdated sidecar after each rollout step. The node must refuse it, even when the missed entry
 /// is encrypted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class OlderSidecar : Scenario
+internal sealed class OlderSidecar : Scenario
 {
     public override string Name => "older-sidecar";
 

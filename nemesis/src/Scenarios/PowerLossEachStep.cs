@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Cuts power after each acknowledged rollout step, to check that the log, the sidecar and its directory were synced.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PowerLossEachStep : Scenario
+internal sealed class PowerLossEachStep : Scenario
 {
     public override string Name => "power-loss-each-step";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Tests forwarded RawKV writes, which take a different path from Redis commands, under partitions and a kill.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RawKvForwarding : Scenario
+internal sealed class RawKvForwarding : Scenario
 {
     public override string Name => "raw-kv-forwarding";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Reports which client-supplied names stay readable on disk, since envelopes encrypt only values and not row keys.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ReadableKeys : Scenario
+internal sealed class ReadableKeys : Scenario
 {
     public override string Name => "readable-keys";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Runs the rollout under generated Redis commands of all types on any key, checked against a model.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RedisCommands : Scenario
+internal sealed class RedisCommands : Scenario
 {
     public override string Name => "redis-commands";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Runs the rollout under one workload per Redis data structure, since each has its own row layout and length counter.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RedisStructures : Scenario
+internal sealed class RedisStructures : Scenario
 {
     public override string Name => "redis-structures";
 

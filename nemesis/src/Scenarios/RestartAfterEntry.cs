@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Restarts all nodes while a rollout step is the last log entry, to test the startup comparison of sidecar and log.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RestartAfterEntry : Scenario
+internal sealed class RestartAfterEntry : Scenario
 {
     /// <summary>The number of entries between kills, enough to avoid a known issue with rapid restarts.</summary>
     private const int EntriesBetweenRestarts = 60;

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Checks that a stopped cluster can be restored from only its disk copies and the KEK.</summary>
-public sealed class RestoreFromBackup : Scenario
+internal sealed class RestoreFromBackup : Scenario
 {
     public override string Name => "cold-restore";
 

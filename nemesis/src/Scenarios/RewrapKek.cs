@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Replaces the KEK under load while the data keys stay the same. Requires a node that accepts two KEKs.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RewrapKek : Scenario
+internal sealed class RewrapKek : Scenario
 {
     public override string Name => "rewrap-kek";
 

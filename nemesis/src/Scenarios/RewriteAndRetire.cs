@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Re-encrypts old values and retires the old keys, after which no cleartext or old ciphertext may remain. Requires
 /// those admin calls.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RewriteAndRetire : Scenario
+internal sealed class RewriteAndRetire : Scenario
 {
     public override string Name => "rewrite-and-retire";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Checks that nodes survive clients that disconnect mid-request or while subscribed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RogueClients : Scenario
+internal sealed class RogueClients : Scenario
 {
     public override string Name => "rogue-client";
 

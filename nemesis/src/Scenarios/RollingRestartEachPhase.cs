@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -9,8 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Restarts the nodes one at a time, under load, after every rollout step.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RollingRestartEachPhase : Scenario
+internal sealed class RollingRestartEachPhase : Scenario
 {
     public override string Name => "rolling-restart-each-phase";
 

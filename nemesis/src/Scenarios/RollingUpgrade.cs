@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Enables the encryption flags one node at a time, completes the rollout, and checks that a downgrade is refused.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RollingUpgrade : Scenario
+internal sealed class RollingUpgrade : Scenario
 {
     public override string Name => "rolling-upgrade";
 

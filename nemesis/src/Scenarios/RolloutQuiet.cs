@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Runs the rollout under load without faults, as the baseline for all other scenarios.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RolloutQuiet : Scenario
+internal sealed class RolloutQuiet : Scenario
 {
     /// <summary>
     /// The number of log entries to wait for in each phase, so that slow nodes also get enough writes.

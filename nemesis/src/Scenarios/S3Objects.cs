@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Runs the rollout under single and multipart S3 uploads, the largest values that applications store.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class S3Objects : Scenario
+internal sealed class S3Objects : Scenario
 {
     public override string Name => "s3-objects";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Checks the replies of S3 against a model.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class S3Requests : Scenario
+internal sealed class S3Requests : Scenario
 {
     public override string Name => "s3-requests";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Runs the storage rollout on several Raft groups, which share keys and nonce counters although only the default group
 /// logs the cutover.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ShardedRollout : Scenario
+internal sealed class ShardedRollout : Scenario
 {
     public override string Name => "sharded-rollout";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,8 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>Starts a node with each kind of invalid sidecar. It uses a follower, to avoid elections.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SidecarMatrix : Scenario
+internal sealed class SidecarMatrix : Scenario
 {
     public override string Name => "sidecar-matrix";
 

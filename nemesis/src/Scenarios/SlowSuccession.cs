@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Replaces the leader over slow links, to provoke stale reads before the new leader commits its first entry (Ongaro
 /// 2014, §6.4).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SlowSuccession : Scenario
+internal sealed class SlowSuccession : Scenario
 {
     public override string Name => "slow-succession";
 

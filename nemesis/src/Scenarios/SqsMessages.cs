@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Runs the rollout while clients send, receive and delete SQS messages, each of which is a separate write.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SqsMessages : Scenario
+internal sealed class SqsMessages : Scenario
 {
     public override string Name => "sqs-messages";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Resumes a paused and deposed leader while it is partitioned, to check that it confirms its leadership before serving
 /// clients.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StaleLeader : Scenario
+internal sealed class StaleLeader : Scenario
 {
     /// <summary>
     /// The seconds that the old leader stays partitioned after resuming: long enough to distinguish a lease that never

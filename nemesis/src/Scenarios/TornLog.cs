@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Leaves a torn record at the end of a follower's and then the leader's WAL, as a crash between sector writes does.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TornLog : Scenario
+internal sealed class TornLog : Scenario
 {
     public override string Name => "torn-log";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// <summary>
 /// Writes keys with TTLs in every rollout phase, to check that they expire on time whether or not they are encrypted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TtlThroughRollout : Scenario
+internal sealed class TtlThroughRollout : Scenario
 {
     public override string Name => "ttl-through-rollout";
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Deletes the leader's sidecar after a restart, when it has a registered non-zero epoch that the rebuild must not
 /// reuse.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WipedAfterRestart : Scenario
+internal sealed class WipedAfterRestart : Scenario
 {
     public override string Name => "wiped-after-restart";
 

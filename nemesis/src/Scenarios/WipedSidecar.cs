@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Scenarios;
 /// Deletes a node's sidecar in every phase. The node must refuse to start until it is rebuilt, and must then reuse no
 /// nonce.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WipedSidecar : Scenario
+internal sealed class WipedSidecar : Scenario
 {
     public override string Name => "wiped-sidecar";
 

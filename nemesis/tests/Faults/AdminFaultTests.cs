@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-public class AdminFaultTests : FaultFixture
+internal class AdminFaultTests : FaultFixture
 {
     [Test]
     public async Task AdminTwice_sends_the_next_step_three_times()

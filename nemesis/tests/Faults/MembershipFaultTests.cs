@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-public class MembershipFaultTests : FaultFixture
+internal class MembershipFaultTests : FaultFixture
 {
     private static readonly string[] Rebuilt = ["kill", "capture", "wipe", "join from now on", "resync", "start"];
 

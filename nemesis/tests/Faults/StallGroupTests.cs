@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-public sealed class StallGroupTests
+internal sealed class StallGroupTests
 {
     [TestCase(20UL, 20UL, 15UL, ExpectedResult = 5)]
     [TestCase(20UL, 21UL, 15UL, ExpectedResult = 0)]

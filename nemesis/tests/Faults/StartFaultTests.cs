@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>Starts that must be refused.</summary>
 [Category("Slow")]
-public class StartFaultTests : FaultFixture
+internal class StartFaultTests : FaultFixture
 {
     private static IEnumerable<Fault> Ways() =>
     [

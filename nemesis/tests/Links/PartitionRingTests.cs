@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Links;
 
-public sealed class PartitionRingTests
+internal sealed class PartitionRingTests
 {
     [Test]
     public void Each_node_keeps_a_majority_of_its_own([Range(3, 9)] int nodes)

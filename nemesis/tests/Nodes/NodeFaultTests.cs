@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Nodes;
 
-public class NodeFaultTests : FaultFixture
+internal class NodeFaultTests : FaultFixture
 {
     [TestCase("kill", "kill", NodeState.Stopped)]
     [TestCase("restart", "stop", NodeState.Stopped)]

@@ -18,7 +18,7 @@ using Elastickv.Jepsen.Nemesis.Probing;
 namespace Elastickv.Jepsen.Nemesis.Tests.Probing;
 
 /// <summary>The probes against answers that were recorded from elastickv d9a031d and its pull request 1058.</summary>
-public sealed class RecordedAnswersTests
+internal sealed class RecordedAnswersTests
 {
     private static readonly ILookup<string, Recording> Recordings = ReadRecordings();
 

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
 [Category("Slow")]
-public sealed class ContainerBiteTests
+internal sealed class ContainerBiteTests
 {
     private const double Share = 0.3;
 

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 
 /// <summary>What a <see cref="SmallNode"/> does wrongly.</summary>
-public enum Flaw
+internal enum Flaw
 {
     None,
 

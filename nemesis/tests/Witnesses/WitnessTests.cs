@@ -20,7 +20,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Witnesses;
 /// <summary>A fault counts only if its effect was observed. A new fault without a witness fails here.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Parallelizable(ParallelScope.All)]
-public sealed class WitnessTests : IDisposable
+internal sealed class WitnessTests : IDisposable
 {
     private readonly EventList _events = new(new FastTime(40));
     private readonly ObservableCluster _cluster;

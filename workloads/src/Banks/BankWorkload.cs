@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Banks;
 /// Jepsen's bank workload on Redis: scripts transfer money, and transactions read all accounts. Each account is a
 /// string with its balance and the last transfer's canary; a missing key has the opening balance.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "bank",

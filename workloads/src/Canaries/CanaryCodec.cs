@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Canaries;
 /// The plaintext is BE8 operation ‖ BE4 key ‖ BE4 process ‖ phase ‖ key letter ‖ 14 zeros. The first block is unique,
 /// and the zeros rule out chance matches.
 /// </remarks>
-public sealed class CanaryCodec : IDisposable
+internal sealed class CanaryCodec : IDisposable
 {
     public const string Prefix = "CNRY";
     private const int Size = 32;

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Workloads.Canaries;
 /// <param name="Key">The number of the key.</param>
 /// <param name="Phase">The number of the last phase that was confirmed before; see <see cref="Harness.Plans.Rollouts.RolloutPhase"/>.</param>
 /// <param name="Process">The process that wrote it.</param>
-public readonly record struct CanaryContent(long Operation, int Key, byte Phase, int Process)
+internal readonly record struct CanaryContent(long Operation, int Key, byte Phase, int Process)
 {
     /// <summary>The first letter of the key's name, or 0 in old runs whose keys all began with <c>r</c>.</summary>
     public char Letter { get; init; }

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Canaries;
 /// </summary>
 /// <param name="Size">The value size in bytes; at least a canary's length is used.</param>
 /// <param name="Shape">The kind of padding.</param>
-public sealed record ValueForm(int Size, ValueShape Shape)
+internal sealed record ValueForm(int Size, ValueShape Shape)
 {
     private const byte EnvelopeVersion = 1;
 

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.ColdValues;
 /// Writes each register briefly and then only reads it, so that values under every data key must survive later
 /// restarts, rewrites and retirements.
 /// </summary>
-public sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "cold-values",

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Counters;
 /// Increments shared counters with INCR. Each reply contains the new value, which exposes lost and duplicated
 /// increments.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("counters", 'c', "Counters that all clients increment (INCR) and read (GET).", tools => new CountersWorkload(tools));
 

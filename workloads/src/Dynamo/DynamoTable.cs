@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Net;
 using Amazon.DynamoDBv2;
 using Amazon.DynamoDBv2.Model;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 
 /// <summary>Accesses a node's list-append table through the AWS SDK, without retries.</summary>
 /// <param name="limit">The request timeout.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
+internal sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
 {
     private const string Key = "k", List = "l";
     private const string Append = $"SET {List} = list_append(if_not_exists({List}, :none), :new)";

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// <summary>
 /// Elle's list-append workload on DynamoDB items, using single-item requests and read-only or write-only transactions.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
+internal sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "dynamodb", 'd', "DynamoDB: transactions that append to lists in items (UpdateItem, TransactWriteItems) or read them (GetItem, TransactGetItems).", tools => new DynamoWorkload(tools))

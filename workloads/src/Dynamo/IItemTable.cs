@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// One process's client for a table whose items each hold a list. Requests are never retried, and errors are returned
 /// rather than thrown.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IItemTable : IAsyncDisposable
+internal interface IItemTable : IAsyncDisposable
 {
     bool IsUsable { get; }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -9,8 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Dynamo;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">The error text, or null.</param>
 /// <param name="Lists">The lists read, in request order.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ItemAnswer(OperationType Type, string? Error, ImmutableArray<ImmutableArray<string>> Lists)
+internal sealed record ItemAnswer(OperationType Type, string? Error, ImmutableArray<ImmutableArray<string>> Lists)
 {
     /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }

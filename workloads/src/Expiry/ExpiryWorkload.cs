@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -10,8 +9,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Expiry;
 
 /// <summary>Writes keys with TTLs of a few seconds, and reads them before and after they expire.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("expiry", 'e', "Keys with a TTL (SET PX), read before and after they expire (GET).", tools => new ExpiryWorkload(tools));
 

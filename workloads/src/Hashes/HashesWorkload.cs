@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Hashes;
 /// Tests the atomicity of multi-field HSET and HMGET, modelling each field as a register and each command as a
 /// transaction. Field <c>h13</c> belongs to hash <c>h3.fields</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("hashes", 'h', "Hashes: atomic writes (HSET) and reads (HMGET) of several fields.", tools => new HashesWorkload(tools))
     {

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Workloads.KeyParts;
 /// Writes unique markers as key names, set members and other user data that nodes keep in row keys.
 /// <see cref="ReadableKeysChecker"/> searches the disks for them.
 /// </summary>
-public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
+internal sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "key-parts",

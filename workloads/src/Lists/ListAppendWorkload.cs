@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Lists;
 /// <summary>
 /// Elle's list-append workload on Redis lists. Transactions of more than one operation use MULTI and EXEC.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("list-append", 'l', "Transactions (MULTI, EXEC) that append to lists (RPUSH) and read them (LRANGE).", tools => new ListAppendWorkload(tools))
     {

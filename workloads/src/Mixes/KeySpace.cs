@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// <summary>
 /// Names a workload's keys as its unique letter plus a number, optionally followed by a dot and a suffix.
 /// </summary>
-public readonly record struct KeySpace(char Letter)
+internal readonly record struct KeySpace(char Letter)
 {
     private const int AwkwardOneIn = 5;
 

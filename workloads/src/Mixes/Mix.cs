@@ -23,7 +23,7 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// Each operation comes from <see cref="WitnessHunt"/> (required coverage), <c>Collider</c> (racing pairs) or
 /// <see cref="OperationChooser"/> (weighted random choice). A key's first letter identifies its workload.
 /// </remarks>
-public sealed class Mix : IWorkload
+internal sealed class Mix : IWorkload
 {
     /// <summary>
     /// The minimum client timeout. Timeouts are staggered, so that some client writes to a new leader before the old

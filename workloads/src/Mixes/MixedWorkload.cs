@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// calls are serialized, while operations run concurrently. Derive from <see cref="RedisWorkload"/> or
 /// <see cref="SeparateWorkload"/>.
 /// </summary>
-public abstract class MixedWorkload
+internal abstract class MixedWorkload
 {
     /// <summary>The workload's checkers, which see only its own operations.</summary>
     public abstract ImmutableArray<IChecker> Checkers { get; }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>Sends a process's Redis commands and converts the replies to history completions.</summary>
 /// <param name="limit">The request timeout.</param>
-public sealed class RedisSession(IRedisClient client, TimeSpan limit)
+internal sealed class RedisSession(IRedisClient client, TimeSpan limit)
 {
     private static readonly TimeSpan FirstBusyPause = TimeSpan.FromMilliseconds(10);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>Base class for workloads that use each process's shared Redis connection.</summary>
-public abstract class RedisWorkload : MixedWorkload
+internal abstract class RedisWorkload : MixedWorkload
 {
     /// <summary>
     /// Side-effect-free commands sent during setup. If the node does not support one, the workload is skipped.

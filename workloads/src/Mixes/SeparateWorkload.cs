@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>Base class for workloads that need their own client instead of the shared Redis connection.</summary>
-public abstract class SeparateWorkload : MixedWorkload
+internal abstract class SeparateWorkload : MixedWorkload
 {
     /// <summary>The timeout of each setup request.</summary>
     protected static readonly TimeSpan PrepareLimit = TimeSpan.FromSeconds(2);

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// <summary>A successful operation that a history must hold for its workload to count as tested.</summary>
 /// <param name="Absence">The message to show if it is missing, such as "no bucket listing succeeded".</param>
 /// <param name="Commands">The commands that the operation sends.</param>
-public sealed record Witness(string Absence, ImmutableArray<string> Commands)
+internal sealed record Witness(string Absence, ImmutableArray<string> Commands)
 {
     /// <summary>The fraction of its timeout that a blocking read must last, since timers may fire early.</summary>
     private const double WaitTolerance = 0.9;

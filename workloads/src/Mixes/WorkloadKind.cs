@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// <param name="Letter">The unique first letter of its keys.</param>
 /// <param name="Summary">A one-line description for users.</param>
 /// <param name="Create">Creates an instance, for a run or for checking one.</param>
-public sealed record WorkloadKind(string Name, char Letter, string Summary, Func<WorkloadTools, MixedWorkload> Create)
+internal sealed record WorkloadKind(string Name, char Letter, string Summary, Func<WorkloadTools, MixedWorkload> Create)
 {
     /// <summary>The <see cref="CanaryType"/> that describes how the workload's values are stored.</summary>
     public string Stores { get; init; } = CanaryType.Text;

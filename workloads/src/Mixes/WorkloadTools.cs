@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>The random source, key names and unique values that a workload's generator uses. Not thread-safe.</summary>
-public sealed class WorkloadTools(WorkloadKind kind, SeededRandom random, CanaryCodec codec)
+internal sealed class WorkloadTools(WorkloadKind kind, SeededRandom random, CanaryCodec codec)
 {
     public SeededRandom Random => random;
 

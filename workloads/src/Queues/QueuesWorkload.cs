@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -15,8 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Queues;
 /// Checks exactly-once FIFO delivery on Redis queues, which are drained at the end. Lists alternate between LPUSH/RPOP
 /// and RPUSH/BLPOP; other queues use <see cref="SortedQueue"/>, on which elastickv can block.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "queues",

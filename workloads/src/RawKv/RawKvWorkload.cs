@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.RawKv;
 /// <summary>
 /// A register workload over the RawKV gRPC service, whose writes followers forward differently from Redis commands.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
+internal sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "raw-kv",

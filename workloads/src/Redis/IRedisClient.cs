@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// One process's Redis connection, with one request at a time. Timeouts include connecting. Network errors and
 /// cancellation are returned as results, since a sent command may still execute.
 /// </summary>
-public interface IRedisClient : IAsyncDisposable
+internal interface IRedisClient : IAsyncDisposable
 {
     /// <summary>
     /// Whether an established connection was lost, after which every request returns

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <summary>
 /// Distinguishes reads from writes when classifying errors. An error reply to a read is always a definite failure.
 /// </summary>
-public enum RedisAccess
+internal enum RedisAccess
 {
     Read,
     Write,

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>Creates Redis clients, which connect on first use.</summary>
-public static class RedisClients
+internal static class RedisClients
 {
     public static IRedisClient Create(ClientKind kind, IPEndPoint server, TimeProvider time) => kind switch
     {

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <param name="AtStart">Whether it must begin with <paramref name="Text"/>.</param>
 /// <param name="Write">What the error means for a write.</param>
 /// <param name="Read">What it means for a read.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RedisErrorRule(string Text, bool AtStart, OperationType Write, OperationType Read)
+internal sealed record RedisErrorRule(string Text, bool AtStart, OperationType Write, OperationType Read)
 {
     /// <summary>
     /// Whether the error proves only that the last attempt failed. A forwarding follower may have made an earlier

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// Classifies Redis error replies by the first matching rule (spec §13.4). A write counts as failed only if it was
 /// certainly never proposed; unknown errors are indeterminate.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RedisErrorTable
+internal static class RedisErrorTable
 {
     /// <summary>
     /// The rule for BUSY replies, with which an overloaded node rejects a command without executing it.

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <summary>
 /// The Jepsen outcome (<c>ok</c>, <c>fail</c> or <c>info</c>) of a Redis request, with its error text.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RedisOutcome(OperationType Type, string? Error)
+internal sealed record RedisOutcome(OperationType Type, string? Error)
 {
     private static readonly RedisOutcome Ok = new(OperationType.Ok, null);
 

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 using Elastickv.Jepsen.Checker.Histories;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// A minimal RESP client on one socket, without retries. After a disconnect, timeout or protocol error it stays
 /// unusable (<see cref="IsLost"/>).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisClient
+internal sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisClient
 {
     private readonly ArrayBufferWriter<byte> _output = new(1024);
     private Socket? _socket;

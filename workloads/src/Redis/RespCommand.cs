@@ -6,7 +6,7 @@ using System.Text;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>A Redis command: its name and arguments, binary safe.</summary>
-public sealed record RespCommand(ImmutableArray<ReadOnlyMemory<byte>> Arguments)
+internal sealed record RespCommand(ImmutableArray<ReadOnlyMemory<byte>> Arguments)
 {
     public string Name => Encoding.UTF8.GetString(Arguments[0].Span);
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>The result of sending Redis commands: answered, not sent, or sent without a reply.</summary>
-public abstract record RespExchange
+internal abstract record RespExchange
 {
     private RespExchange()
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-public enum RespKind
+internal enum RespKind
 {
     SimpleString,
     Error,

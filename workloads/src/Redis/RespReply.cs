@@ -5,7 +5,7 @@ using System.Text;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>One RESP2 reply. Bytes are owned by the reply.</summary>
-public sealed record RespReply
+internal sealed record RespReply
 {
     private RespReply(RespKind kind) => Kind = kind;
 

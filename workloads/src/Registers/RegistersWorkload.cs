@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
@@ -11,8 +10,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Registers;
 
 /// <summary>Concurrent GET and SET on a rotating set of registers, writing unique canary values.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("registers", 'r', "Registers that all clients read (GET) and write (SET), a few keys at a time.", tools => new RegistersWorkload(tools))
     {

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
 /// <summary>One process's client for an S3 bucket. Errors are returned rather than thrown.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IObjectStore : IAsyncDisposable
+internal interface IObjectStore : IAsyncDisposable
 {
     bool IsUsable { get; }
 

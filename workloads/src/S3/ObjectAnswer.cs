@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">The error text, or null.</param>
 /// <param name="Text">What was read; null if there is no such object.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ObjectAnswer(OperationType Type, string? Error, string? Text)
+internal sealed record ObjectAnswer(OperationType Type, string? Error, string? Text)
 {
     internal Failure? Failure { get; init; }
 

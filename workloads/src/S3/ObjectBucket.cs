@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Net;
 using System.Text;
 using Amazon.S3;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Workloads.S3;
 
 /// <summary>Accesses a node's test bucket through the AWS SDK, with the SDK's retries disabled.</summary>
 /// <param name="limit">The request timeout.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectStore
+internal sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectStore
 {
     private const string Bucket = "jepsen";
     private const int TriesOnConflict = 8;

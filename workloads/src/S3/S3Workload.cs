@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -18,8 +17,7 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// keys <c>o8</c>, <c>o9</c> and so on, which no other object uses. Small parts are used only if the server accepts
 /// them. There are also two <see cref="LargeObject"/>s, one with a part of S3's minimum size of 5 MiB.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
+internal sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 {
     public static readonly WorkloadKind Kind = new("s3", 'o', "S3: object writes (PutObject, multipart uploads), reads (GetObject) and listings.", tools => new S3Workload(tools))
     {

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Scans;
 /// A workload that creates keys while other clients SCAN the keyspace. A scan may miss keys that are created
 /// concurrently (spec §13.2), but no acknowledged key may stay missing.
 /// </summary>
-public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "scans",

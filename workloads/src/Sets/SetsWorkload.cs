@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Sets;
 /// A workload that adds unique elements to Redis sets and removes some of them. Elements are numbers instead of
 /// canaries, because set members are stored in keys (spec §2.2), which are never encrypted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("sets", 's', "Sets: adds and removals (SADD, SREM) and full reads (SMEMBERS).", tools => new SetsWorkload(tools));
 

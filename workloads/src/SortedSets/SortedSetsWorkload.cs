@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.SortedSets;
 /// A workload on small Redis sorted sets. Some members get unique scores, and others are only incremented. It writes no
 /// canaries, because members and scores are stored in keys (spec §2.2), which are never encrypted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "sorted-sets", 'z', "Sorted sets (ZADD, ZINCRBY, ZREM), read in full (ZRANGE) and by score (ZRANGEBYSCORE).", tools => new SortedSetsWorkload(tools));

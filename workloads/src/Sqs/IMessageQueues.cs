@@ -1,13 +1,10 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
 /// <summary>
 /// One client's access to FIFO queues, which are created on first use. Requests are sent one at a time without retries,
 /// and errors are returned instead of thrown.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IMessageQueues : IAsyncDisposable
+internal interface IMessageQueues : IAsyncDisposable
 {
     bool IsUsable { get; }
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Error">The error message, or null on success.</param>
 /// <param name="Text">The returned message body, count or URL, if any.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MessageAnswer(OperationType Type, string? Error, string? Text)
+internal sealed record MessageAnswer(OperationType Type, string? Error, string? Text)
 {
     /// <summary>The receipt handle needed to delete the received message.</summary>
     public string? Receipt { get; init; }

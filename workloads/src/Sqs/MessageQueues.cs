@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
@@ -15,8 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// <summary>Accesses one node's queues through the AWS SDK, with retries disabled.</summary>
 /// <param name="limit">The request timeout.</param>
 /// <param name="addresses">The URLs of the queues that any client has created, by name.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentDictionary<string, string> addresses) : IMessageQueues
+internal sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentDictionary<string, string> addresses) : IMessageQueues
 {
     private readonly AmazonSQSClient _client = AwsClients.Create((credentials, config) => new AmazonSQSClient(credentials, config), new AmazonSQSConfig(), server, limit);
 

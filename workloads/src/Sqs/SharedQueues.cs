@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SharedQueues : IDisposable
+internal sealed class SharedQueues : IDisposable
 {
     private readonly ConcurrentDictionary<string, QueueReceipts> _receipts = new(StringComparer.Ordinal);
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Sqs;
 /// A workload on SQS FIFO queues with several message groups. Any client may delete a received message, and a few are
 /// left to be redelivered. Every queue is drained at the end.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDisposable
+internal sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDisposable
 {
     public static readonly WorkloadKind Kind = new("sqs", 'm', "SQS: FIFO queues whose messages are sent, received and deleted, drained at the end.", tools => new SqsWorkload(tools))
     {

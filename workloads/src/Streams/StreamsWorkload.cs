@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -15,8 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Streams;
 /// A workload that checks Redis streams as append-only lists ordered by entry ID. A non-increasing ID appears as an
 /// insertion before other entries. Some reads, recorded as <c>[r x3 "wait"]</c>, also block for the next entry.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
+internal sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new(
         "streams",

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Aws;
 namespace Elastickv.Jepsen.Workloads.Tests.Aws;
 
 /// <summary>The SDK has a clock of its own, which may end a request a moment before ours does.</summary>
-public sealed class AwsCallTests
+internal sealed class AwsCallTests
 {
     [TestCase(typeof(TimeoutException))]
     [TestCase(typeof(TaskCanceledException))]

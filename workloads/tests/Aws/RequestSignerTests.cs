@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Aws;
 
-public sealed class RequestSignerTests
+internal sealed class RequestSignerTests
 {
     private static readonly DateTime Now = new(2026, 12, 31, 2, 4, 11, DateTimeKind.Utc);
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Aws;
 /// <summary>The SDK reads its settings once, so each case loads it anew. Every address in them is a listener of the test.</summary>
 [NonParallelizable]
 [Category("Slow")]
-public sealed class UserSettingsTests
+internal sealed class UserSettingsTests
 {
     [Test]
     public async Task Clients_reach_the_node_and_nothing_else_whatever_the_user_has_set([Values] bool inProfile)

@@ -4,7 +4,7 @@ using FsCheck.Fluent;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Canaries;
 
-public class CanaryCodecTests
+internal class CanaryCodecTests
 {
     [Test]
     [Category("Slow")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.DynamoModel;
 
 namespace Elastickv.Jepsen.Workloads.Tests.DynamoModel;
 
-public sealed class DynamoApiTests
+internal sealed class DynamoApiTests
 {
     [TestCase("invalid number attribute", ExpectedResult = true)]
     [TestCase("Transaction request cannot include multiple operations on one item", ExpectedResult = true)]

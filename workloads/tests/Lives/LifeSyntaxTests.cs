@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 
-public sealed class LifeSyntaxTests
+internal sealed class LifeSyntaxTests
 {
     private const string Start = "protocol admin\nSTART lone\n";
 

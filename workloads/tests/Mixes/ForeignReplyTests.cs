@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-public sealed class ForeignReplyTests
+internal sealed class ForeignReplyTests
 {
     [Test]
     public async Task A_read_that_gets_the_value_of_a_concurrent_read_has_one_cause() => Assert.That(

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.S3;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-public sealed class KeyEndingTests
+internal sealed class KeyEndingTests
 {
     [Test]
     public void A_key_is_recognized_whatever_its_ending()

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-public sealed class RedisSessionTests
+internal sealed class RedisSessionTests
 {
     private const string Busy = "BUSY server overloaded";
     private static readonly Invocation Increment = new(FunctionName.Incr, "c1", OperationValue.Nil);

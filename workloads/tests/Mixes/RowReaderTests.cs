@@ -23,7 +23,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 /// Settings reach the readers through the compactors, which fold lengths into headers and drop old versions. Points
 /// reach them through late commits, and through locks that a kill leaves behind.
 /// </remarks>
-public sealed class RowReaderTests
+internal sealed class RowReaderTests
 {
     private const string Group = "y1";
 

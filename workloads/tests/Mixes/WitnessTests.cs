@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-public sealed class WitnessTests
+internal sealed class WitnessTests
 {
     private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;
 

@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class WorkloadSetupTests
+internal sealed class WorkloadSetupTests
 {
     private readonly MemoryRedis _server = new();
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.RawKv;
 
 namespace Elastickv.Jepsen.Workloads.Tests.RawKv;
 
-public sealed class RawKvClientTests
+internal sealed class RawKvClientTests
 {
     [TestCase(false, ExpectedResult = OperationType.Fail)]
     [TestCase(true, ExpectedResult = OperationType.Info)]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
-public sealed class RedisErrorTableTests
+internal sealed class RedisErrorTableTests
 {
     [TestCase("NOTLEADER etcd raft engine is not leader", OperationType.Info)]
     [TestCase("NOTLEADER leader not found", OperationType.Info)]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
-public sealed class RedisOutcomeTests
+internal sealed class RedisOutcomeTests
 {
     [TestCase(RedisAccess.Read)]
     [TestCase(RedisAccess.Write)]

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
-public sealed class RespClientTests
+internal sealed class RespClientTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(30);
     private const string PingWire = "*1\r\n$4\r\nPING\r\n";

@@ -5,7 +5,7 @@ using FsCheck.Fluent;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
-public sealed class RespReaderTests
+internal sealed class RespReaderTests
 {
     [TestCase("+OK\r\n", "OK")]
     [TestCase("$2\r\nOK\r\n", "OK")]

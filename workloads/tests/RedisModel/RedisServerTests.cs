@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.RedisModel;
 
 /// <summary>Validates the Redis model: whatever the workload generates, a real Redis must agree with it.</summary>
 [Category("Slow")]
-public sealed class RedisServerTests
+internal sealed class RedisServerTests
 {
     private const int Operations = 1_500;
 

@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Workloads.Tests.Redis;
 namespace Elastickv.Jepsen.Workloads.Tests.Registers;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RegisterClientTests : IDisposable
+internal sealed class RegisterClientTests : IDisposable
 {
     private const string Get = "*2\r\n$3\r\nGET\r\n$2\r\nr1\r\n";
     private const string Set = "*3\r\n$3\r\nSET\r\n$2\r\nr1\r\n$1\r\nv\r\n";

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Registers;
 namespace Elastickv.Jepsen.Workloads.Tests.Registers;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RegistersWorkloadTests : IDisposable
+internal sealed class RegistersWorkloadTests : IDisposable
 {
     private readonly Mix _workload = new([RegistersWorkload.Kind], 7, _ => throw new NotSupportedException());
 

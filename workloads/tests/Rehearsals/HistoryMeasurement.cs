@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 /// <summary>How fast <c>check</c> reads and judges a long history of each workload, for <c>make bench</c>: what clients did to a store in memory, as a run records it.</summary>
 [Explicit("It measures, and asserts no time: make bench runs it.")]
 [Category("Measurement")]
-public sealed class HistoryMeasurement
+internal sealed class HistoryMeasurement
 {
     private const int Operations = 1_000_000;
     private const int OperationsAtOnce = 1 << 10;

@@ -16,7 +16,7 @@ using Elastickv.Jepsen.Workloads.SqsModel;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Reproductions;
 
-public sealed class RequestShrinkerTests
+internal sealed class RequestShrinkerTests
 {
     private static readonly Finding Sought = new(HistoryKinds.NotLinearizable, "") { Key = "y7" };
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Requests;
 
-public sealed class ExpressionPoolsTests
+internal sealed class ExpressionPoolsTests
 {
     [TestCase("{'E':'a = :no','@?':{':n':{'S':'}'}, ':no':{'L':[{}]}}}", "{'E':'a = :no','@':{':no':{'L':[{}]}}}")]
     [TestCase("{'T':{},'@?':{':a':{},':b':{}},'E':':b + :a'}", "{'T':{},'@':{':a':{},':b':{}},'E':':b + :a'}")]

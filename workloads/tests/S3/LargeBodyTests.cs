@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.S3;
 
 namespace Elastickv.Jepsen.Workloads.Tests.S3;
 
-public sealed class LargeBodyTests
+internal sealed class LargeBodyTests
 {
     private const int Size = 4096;
     private static readonly LargeBody Body = new(Size);

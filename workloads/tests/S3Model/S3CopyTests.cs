@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Tests.S3Model;
 
-public sealed class S3CopyTests
+internal sealed class S3CopyTests
 {
     [Test]
     public void The_first_copy_of_a_sequence_takes_an_object_that_exists_to_another_name()

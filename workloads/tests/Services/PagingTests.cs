@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Services;
 
-public sealed class PagingTests
+internal sealed class PagingTests
 {
     private static readonly Paging Pages = new("Limit", "Start", "Next", "Items");
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Services;
 
-public sealed class ServiceClientTests
+internal sealed class ServiceClientTests
 {
     [Test]
     public async Task A_failed_sequence_keeps_its_replies_and_ends_at_the_failed_request()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Sqs;
 namespace Elastickv.Jepsen.Workloads.Tests.Sqs;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class QueueReceiptsTests
+internal sealed class QueueReceiptsTests
 {
     private static readonly MessageAnswer Nothing = new(OperationType.Ok, null, null);
     private static readonly MessageAnswer Lost = new(OperationType.Fail, $"{OwnWords.NoAnswer}timeout", null);

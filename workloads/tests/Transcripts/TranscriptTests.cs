@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Transcripts;
 /// replies of Redis 8.8.0 to the same requests.
 /// </summary>
 [Category("Slow")]
-public sealed class TranscriptTests
+internal sealed class TranscriptTests
 {
     /// <summary>Options that elastickv lacks, and malformed values. No workload sends them.</summary>
     private static readonly string[] NeverGenerated =

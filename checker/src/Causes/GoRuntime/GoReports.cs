@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes.GoRuntime;
 
 /// <summary>Reads race detector reports and goroutine dumps from the nodes' logs.</summary>
-public static class GoReports
+internal static class GoReports
 {
     public const string CheckerName = "races";
 

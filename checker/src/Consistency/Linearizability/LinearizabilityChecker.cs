@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 /// polynomial-time procedures and then by backtracking search. The smallest invalid key is reduced to a short proof.
 /// </remarks>
 /// <param name="model">Defaults to a register.</param>
-public sealed class LinearizabilityChecker(LinearizableModel? model = null, SearchLimits? limits = null, TimeProvider? clock = null) : IChecker
+internal sealed class LinearizabilityChecker(LinearizableModel? model = null, SearchLimits? limits = null, TimeProvider? clock = null) : IChecker
 {
     private static readonly TimeSpan TimeToExplain = TimeSpan.FromSeconds(3);
 

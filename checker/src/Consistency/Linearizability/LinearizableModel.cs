@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 /// <summary>
 /// A sequential model together with the procedures and the search that check linearizability against it.
 /// </summary>
-public sealed class LinearizableModel
+internal sealed class LinearizableModel
 {
     private LinearizableModel(
         string name,

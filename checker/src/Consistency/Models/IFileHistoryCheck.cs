@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>A check that can load a recorded history in bulk, which is faster than adding events one by one.</summary>
-public interface IFileHistoryCheck : IHistoryCheck
+internal interface IFileHistoryCheck : IHistoryCheck
 {
     /// <summary>Loads all events of a history, as an alternative to <see cref="IHistoryCheck.Add"/>.</summary>
     /// <param name="input">The history, which is left open.</param>

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// Loads custom models from a user's assembly: public classes with a parameterless constructor that implement
 /// <see cref="IModel{TState}"/> (checked for linearizability) or <see cref="IHistoryModel"/>.
 /// </summary>
-public static class ModelAssembly
+internal static class ModelAssembly
 {
     private static readonly MethodInfo Wrapper = typeof(ModelAssembly).GetMethod(nameof(Wrap), BindingFlags.Static | BindingFlags.NonPublic)!;
 

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// <param name="name">The checker name in the result.</param>
 /// <param name="model">One of the names in <see cref="HistoryModelCatalogue"/>.</param>
 /// <param name="consistency">The consistency model; null for the default.</param>
-public sealed class ModelChecker(string name, string model, string? consistency = null) : IChecker
+internal sealed class ModelChecker(string name, string model, string? consistency = null) : IChecker
 {
     private readonly IHistoryModel _model = HistoryModelCatalogue.Find(model) ?? throw new ArgumentException($"there is no model {model}", nameof(model));
 

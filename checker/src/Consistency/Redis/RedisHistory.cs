@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// of a command and then its reply, which is nil in the invocation: <c>[["SET", "k", "v", "OK"]]</c>. Status replies
 /// and bulk strings are both texts, and both kinds of nil are nil.
 /// </summary>
-public static class RedisHistory
+internal static class RedisHistory
 {
     public const string ModelName = "redis";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Replies;
 /// Finds replies that belong to another request. Such a reply is of a kind that its command never has, or it holds a
 /// value of another key while a request for that key was in flight.
 /// </summary>
-public sealed class ForeignReplyChecker : IChecker
+internal sealed class ForeignReplyChecker : IChecker
 {
     internal const string Kind = "foreign-reply";
 

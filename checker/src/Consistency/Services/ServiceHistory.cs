@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services;
 /// steps. A step holds the name of an API call, its request and its reply, both as JSON texts; the reply is nil in the
 /// invocation. The key of an operation names the group of items, objects or queues that it uses.
 /// </summary>
-public static class ServiceHistory
+internal static class ServiceHistory
 {
     public const string DynamoModel = "dynamodb", S3Model = "s3", SqsModel = "sqs";
 

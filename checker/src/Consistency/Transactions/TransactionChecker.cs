@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 /// value was written twice.
 /// </summary>
 /// <param name="consistency">One of the names of <see cref="ConsistencyModels"/>.</param>
-public sealed class TransactionChecker(
+internal sealed class TransactionChecker(
     TransactionModel model, string consistency = TransactionChecker.UsualConsistency, SearchLimits? limits = null, TimeProvider? clock = null, TransactionOptions? options = null) : IChecker
 {
     /// <summary>The consistency model that is checked by default.</summary>

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
 /// <summary>The data type of the keys in a transactional history.</summary>
-public enum TransactionModel
+internal enum TransactionModel
 {
     /// <summary>Lists that transactions append unique elements to: <c>[append k v]</c>, <c>[r k [v …]]</c>. Every read shows the order of the writes before it.</summary>
     ListAppend,

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
 /// <summary>The names of the models, as Jepsen spells them.</summary>
-public static class TransactionModelName
+internal static class TransactionModelName
 {
     public static string Name(this TransactionModel model) => model switch
     {

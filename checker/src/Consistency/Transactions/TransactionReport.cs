@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 /// <param name="Anomalies">A few forbidden anomalies of each type, most severe first.</param>
 /// <param name="Violated">The weakest violated consistency models.</param>
 /// <param name="AlsoViolated">The stronger models, which are violated by implication.</param>
-public sealed record TransactionReport(
+internal sealed record TransactionReport(
     CheckResult Result,
     ImmutableArray<Anomaly> Anomalies,
     ImmutableArray<string> Violated,

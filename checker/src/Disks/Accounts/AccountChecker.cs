@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Accounts;
 /// unexplained. Unexplained bytes that look random make the result inconclusive, because they could be a value in an
 /// encoding that the cleartext search does not know.
 /// </summary>
-public sealed class AccountChecker : IConcurrentChecker
+internal sealed class AccountChecker : IConcurrentChecker
 {
     /// <summary>
     /// The minimum number of non-zero bytes in a reported range. Fewer cannot be recognized as a value.

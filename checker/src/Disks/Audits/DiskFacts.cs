@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Audits;
 /// <param name="StorageCutover">The Raft index above which values are sealed, 0 for none.</param>
 /// <param name="RaftCutover">The Raft index above which the log is sealed, 0 for none.</param>
 /// <param name="Phases">The phases that must have been reached, in their order.</param>
-public sealed record DiskFacts(
+internal sealed record DiskFacts(
     int Sidecars,
     int WrappedKeys,
     ImmutableArray<KeyFact> Keys,

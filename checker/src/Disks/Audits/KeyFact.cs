@@ -4,4 +4,4 @@ namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
 /// <summary>A data key that was successfully unwrapped with the KEK.</summary>
 /// <param name="IsActive">Whether any sidecar of the last capture lists the key as active.</param>
-public sealed record KeyFact(uint Id, KeyPurpose Purpose, bool IsActive);
+internal sealed record KeyFact(uint Id, KeyPurpose Purpose, bool IsActive);

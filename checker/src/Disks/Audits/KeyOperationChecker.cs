@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
 /// <summary>Checks the disks that were captured right after a rewrite, a rewrap or a retirement (spec §9).</summary>
-public sealed class KeyOperationChecker : IChecker
+internal sealed class KeyOperationChecker : IChecker
 {
     public const string Title = "key-operations";
 

@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
 /// <summary>Finds two-phase transactions on a disk that are prepared but not yet committed or aborted.</summary>
-public static class PreparedTransactions
+internal static class PreparedTransactions
 {
     /// <summary>Counts the pending transaction locks in the stores of all Raft groups.</summary>
     public static int CountLocks(DiskImage image) =>

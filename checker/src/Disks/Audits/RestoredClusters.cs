@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
 /// <summary>Recognizes the disks of a cluster that was restored from a snapshot, and so has a log of its own.</summary>
-public static class RestoredClusters
+internal static class RestoredClusters
 {
     private const string FirstSegment = "0000000000000000-0000000000000000.wal";
     private const int ComparedEntries = 256;

@@ -20,7 +20,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// positive control, values from phase 0 must be found. That applies only to final captures, since a node that failed
 /// early may have stored nothing yet.
 /// </remarks>
-public sealed class CanaryScanChecker : IConcurrentChecker
+internal sealed class CanaryScanChecker : IConcurrentChecker
 {
     public string Name => "canary-scan";
 

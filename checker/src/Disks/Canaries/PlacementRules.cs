@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// hold cleartext only of writes invoked before that phase was confirmed, including those that overlap the cutover.
 /// After all old values are rewritten and compacted away, the scan allows none.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PlacementRules
+internal sealed class PlacementRules
 {
     private static readonly ImmutableDictionary<Place, string> SealedFrom = new Dictionary<Place, string>
     {

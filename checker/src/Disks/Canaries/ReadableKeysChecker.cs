@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// disks for markers written after the last cutover. Matches are violations only if
 /// <see cref="RunRecord.KeysAreInScope"/> is set. Each write in the history has the value [part, marker].
 /// </summary>
-public sealed class ReadableKeysChecker : IChecker
+internal sealed class ReadableKeysChecker : IChecker
 {
     public const string Title = "readable-keys";
 

@@ -24,7 +24,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// with the cutover and rotations by Raft index; <see cref="LateRowRules"/> uses snapshots where the index is unknown.
 /// As a positive control, encrypted data must be found after each cutover.
 /// </remarks>
-public sealed class EnvelopeChecker : IChecker
+internal sealed class EnvelopeChecker : IChecker
 {
     /// <summary>The name under which Raft logs without the envelope are listed as not tested, and can be waived.</summary>
     public const string RaftEnvelopeSubject = "raft-envelope";

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
 /// <summary>The data keys of a cluster, unwrapped from its sidecars with the KEK. Opens envelopes independently of the node.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KeyRing : IDisposable
+internal sealed class KeyRing : IDisposable
 {
     private readonly SortedDictionary<uint, KnownKey> _keys = [];
     private readonly List<KnownKey> _others = [];

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
@@ -7,5 +6,4 @@ namespace Elastickv.Jepsen.Checker.Disks.Keys;
 /// <summary>A data key that could be unwrapped.</summary>
 /// <param name="Fingerprint">A hash of the key material.</param>
 /// <param name="Cipher">AES-256-GCM under it; used by one thread at a time.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KnownKey(uint Id, KeyPurpose Purpose, UInt128 Fingerprint, AesGcm Cipher);
+internal sealed record KnownKey(uint Id, KeyPurpose Purpose, UInt128 Fingerprint, AesGcm Cipher);

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 /// Each must name a registered writer and epoch. Nodes must encrypt applied rows with their own nonces.
 /// </summary>
 /// <param name="most">The maximum number of nonces compared. Exceeding it makes the result inconclusive.</param>
-public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcurrentChecker
+internal sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcurrentChecker
 {
     /// <summary>
     /// The number of rows with other nodes' nonces from which a node is reported for sharing ciphertext.

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Registry;
 /// never decrease, rows never vanish, and every node is registered under the active keys with at most its sidecar's
 /// epoch.
 /// </summary>
-public sealed class RegistryChecker : IChecker
+internal sealed class RegistryChecker : IChecker
 {
     internal const string RepliesSubject = "registry-replies";
 

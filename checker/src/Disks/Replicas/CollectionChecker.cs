@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.States;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// Checks that MVCC garbage collection ran, and neither dropped a live value nor resurrected a deleted one. Nodes
 /// collect independently, so other versions below their retention watermarks may differ.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CollectionChecker : IChecker
+internal sealed class CollectionChecker : IChecker
 {
     public const string Title = "collection";
     private const string Collected = "stores-collected", OldLiveValues = "old-live-values";

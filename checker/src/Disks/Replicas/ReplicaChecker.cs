@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// <see cref="UnloggedRows"/> compare each state with the log, and <see cref="OwnSnapshots"/> with the node's earlier
 /// states. <see cref="LogComparison"/> and <see cref="Elections"/> check the logs themselves.
 /// </remarks>
-public sealed class ReplicaChecker : IChecker
+internal sealed class ReplicaChecker : IChecker
 {
     public string Name => "replicas";
 

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 /// Checks that all sidecars are valid (spec §4.2), unwrap with the KEK (§1.4), match the log and the phases reached,
 /// and agree with each other in the last capture.
 /// </summary>
-public sealed class SidecarChecker : IChecker
+internal sealed class SidecarChecker : IChecker
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 

@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The reply to an admin call that had to be refused (<see cref="RunEventKind.ForbiddenCall"/>).</summary>
 [EventType("admin-replied")]
-public sealed record AdminReplied(AdminResult Result) : EventData
+internal sealed record AdminReplied(AdminResult Result) : EventData
 {
     /// <summary>The name of the gRPC status of a refusal, such as <c>FailedPrecondition</c>.</summary>
     public string? Status { get; init; }

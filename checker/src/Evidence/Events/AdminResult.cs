@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-public enum AdminResult
+internal enum AdminResult
 {
     Accepted,
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <see cref="RunNote.CaptureGivenUp"/>, <see cref="RunNote.CaptureIncomplete"/>).
 /// </summary>
 [EventType("capture-missed")]
-public sealed record CaptureMissed(string Label, string Reason) : EventData
+internal sealed record CaptureMissed(string Label, string Reason) : EventData
 {
     public override string Describe() => $"{Label}: {Reason}";
 }

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>The workloads were set up. Runs of early versions lack this event.</summary>
 /// <param name="Workloads">The result for each workload, by name.</param>
 [EventType("clients-set-up")]
-public sealed record ClientsSetUp(ImmutableSortedDictionary<string, SetupResult> Workloads) : EventData
+internal sealed record ClientsSetUp(ImmutableSortedDictionary<string, SetupResult> Workloads) : EventData
 {
     public const string Note = "clients-set-up";
 

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The observable effects that show that a fault worked; see <see cref="EffectObserved"/>.</summary>
-public enum Effect
+internal enum Effect
 {
     CallAnswered,
 

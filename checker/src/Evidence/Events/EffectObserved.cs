@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>A measurement that shows that a fault took effect. The event's name is the fault's name.</summary>
 /// <param name="Count">The amount, in a unit that depends on the effect.</param>
 [EventType("effect-observed")]
-public sealed record EffectObserved(Effect Effect, long Count) : EventData
+internal sealed record EffectObserved(Effect Effect, long Count) : EventData
 {
     public const string Kind = "fault-effect";
 

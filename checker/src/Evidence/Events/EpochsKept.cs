@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Sidecar">Those in the last sidecar that the node wrote itself.</param>
 /// <param name="Registered">Those in the leader's writer registry.</param>
 [EventType(Note)]
-public sealed record EpochsKept(
+internal sealed record EpochsKept(
     ImmutableSortedDictionary<uint, ushort> Sidecar, ImmutableSortedDictionary<uint, uint> Registered) : EventData
 {
     public const string Note = "epochs-kept";

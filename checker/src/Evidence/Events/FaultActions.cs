@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>What a fault does to its nodes, as far as checkers need to know.</summary>
 [Flags]
-public enum FaultActions
+internal enum FaultActions
 {
     None = 0,
     Pauses = 1 << 0,

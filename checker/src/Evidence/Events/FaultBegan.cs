@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>A fault was injected (<see cref="RunEventKind.FaultBegin"/>).</summary>
 /// <param name="Step">The id of the plan's step.</param>
 [EventType("fault-began")]
-public sealed record FaultBegan(string Step) : EventData
+internal sealed record FaultBegan(string Step) : EventData
 {
     /// <summary>What the fault does. Null in old timelines.</summary>
     public FaultActions? Actions { get; init; }

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Step">The id of the step that injected it.</param>
 /// <param name="Note">How healing went, for a person.</param>
 [EventType("fault-ended")]
-public sealed record FaultEnded(string Step, string? Note) : EventData
+internal sealed record FaultEnded(string Step, string? Note) : EventData
 {
     public override string Describe() => Note is null ? Step : $"{Step}: {Note}";
 }

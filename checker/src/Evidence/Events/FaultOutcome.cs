@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>Whether a planned fault counts as tested.</summary>
-public enum FaultOutcome
+internal enum FaultOutcome
 {
     /// <summary>The fault was not injected, or its required effects were not observed.</summary>
     NotReached,

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// </summary>
 /// <param name="Origin">The id of the plan's step, or of the node where the step is not known.</param>
 [EventType("fault-skipped")]
-public sealed record FaultSkipped(string Origin, string Fault, string Reason) : EventData
+internal sealed record FaultSkipped(string Origin, string Fault, string Reason) : EventData
 {
     public override string Describe() => $"{Origin} {Fault}: {Reason}";
 }

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Step">The id of the step that injects it.</param>
 /// <param name="Evidence">What was observed, or what was missing, for a person.</param>
 [EventType("fault-witnessed")]
-public sealed record FaultWitnessed(string Step, FaultOutcome Outcome, string Evidence) : EventData
+internal sealed record FaultWitnessed(string Step, FaultOutcome Outcome, string Evidence) : EventData
 {
     public const string Kind = "fault-witness";
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// </summary>
 /// <param name="Group">The group, counted from 1.</param>
 [EventType("group-leader")]
-public sealed record GroupLeaderSeen(int Group) : EventData
+internal sealed record GroupLeaderSeen(int Group) : EventData
 {
     public const string Name = "group-leader";
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Refused">The groups to which some node acknowledged no write.</param>
 /// <param name="ServedTogether">Whether every write succeeded once one node led all groups; null if that was not tried.</param>
 [EventType("groups-probed")]
-public sealed record GroupsProbed(ImmutableArray<int> Refused, bool? ServedTogether) : EventData
+internal sealed record GroupsProbed(ImmutableArray<int> Refused, bool? ServedTogether) : EventData
 {
     public override string Describe() =>
         Refused.IsEmpty

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Groups">Those groups, counted from 1.</param>
 /// <param name="Seconds">For how long writes were tried.</param>
 [EventType("groups-unavailable")]
-public sealed record GroupsUnavailable(ImmutableArray<int> Groups, double Seconds) : EventData
+internal sealed record GroupsUnavailable(ImmutableArray<int> Groups, double Seconds) : EventData
 {
     public override string Describe() => $"groups that acknowledged no write: {string.Join(", ", Groups)}";
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Label">The capture.</param>
 /// <param name="Seconds">How long the captures took.</param>
 [EventType("key-operation-captured")]
-public sealed record KeyOperationCaptured(KeyPromise Promise, string Label, double Seconds) : EventData
+internal sealed record KeyOperationCaptured(KeyPromise Promise, string Label, double Seconds) : EventData
 {
     public uint? Key { get; init; }
 

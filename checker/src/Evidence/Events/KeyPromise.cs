@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The postconditions that every node must satisfy after a key operation reports completion.</summary>
-public enum KeyPromise
+internal enum KeyPromise
 {
     /// <summary>Every version in every store is encrypted under the active key.</summary>
     Rewritten,

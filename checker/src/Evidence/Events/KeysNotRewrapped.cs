@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="UnderNextKek">The ids of the keys that the next KEK opens.</param>
 /// <param name="HadCaughtUp">Whether the node had applied everything that was committed before it was looked at.</param>
 [EventType("keys-not-rewrapped")]
-public sealed record KeysNotRewrapped(ImmutableArray<uint> UnderOldKek, ImmutableArray<uint> UnderNextKek, bool HadCaughtUp)
+internal sealed record KeysNotRewrapped(ImmutableArray<uint> UnderOldKek, ImmutableArray<uint> UnderNextKek, bool HadCaughtUp)
     : EventData
 {
     /// <summary>Whether the node has certainly applied a rewrap that was acknowledged earlier.</summary>

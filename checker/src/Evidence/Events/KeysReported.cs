@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Probe">The name of the probe that asked.</param>
 /// <param name="Keys">The ids of all keys.</param>
 [EventType("keys-reported")]
-public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveRaft, ImmutableArray<uint> Keys)
+internal sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveRaft, ImmutableArray<uint> Keys)
     : EventData
 {
     /// <summary>The node's applied index before the request.</summary>

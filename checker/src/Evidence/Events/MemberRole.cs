@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-public enum MemberRole
+internal enum MemberRole
 {
     Removed,
     Learner,

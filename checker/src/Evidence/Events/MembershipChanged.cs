@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Role">The requested role.</param>
 /// <param name="Failure">The reason for a failure; null on success.</param>
 [EventType("membership-changed")]
-public sealed record MembershipChanged(string RaftId, MemberRole Role, string? Failure) : EventData
+internal sealed record MembershipChanged(string RaftId, MemberRole Role, string? Failure) : EventData
 {
     public const string Note = "membership";
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="ExitCode">The exit code; null if the process stayed alive with its ports closed.</param>
 /// <param name="Message">The last line that it printed, or the line in which it reported that it halted.</param>
 [EventType("node-exited")]
-public sealed record NodeExited(int? ExitCode, string? Message) : EventData
+internal sealed record NodeExited(int? ExitCode, string? Message) : EventData
 {
     public const int SigKill = 9;
 

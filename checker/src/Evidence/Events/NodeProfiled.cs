@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="ElectionMilliseconds">How long the cluster may need to replace a lost leader.</param>
 /// <param name="WriteMilliseconds">How long an uncontended write through the leader takes.</param>
 [EventType("node-profiled")]
-public sealed record NodeProfiled(double ElectionMilliseconds, double WriteMilliseconds) : EventData
+internal sealed record NodeProfiled(double ElectionMilliseconds, double WriteMilliseconds) : EventData
 {
     public const string Note = "node-profile";
 

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A node was started (<see cref="RunEventKind.NodeStart"/>).</summary>
 [EventType("node-started")]
-public sealed record NodeStarted(StartResult Result) : EventData
+internal sealed record NodeStarted(StartResult Result) : EventData
 {
     /// <summary>The exit code of a node that refused to start.</summary>
     public int? ExitCode { get; init; }

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Faults">The faults of the plan, in order.</param>
 /// <param name="Avoided">What is left out because of known issues.</param>
 [EventType("plan-began")]
-public sealed record PlanBegan(
+internal sealed record PlanBegan(
     bool IsScenario, ImmutableArray<PlannedFault> Faults, ImmutableArray<AvoidedSubject> Avoided) : EventData
 {
     /// <summary>The kind of the events that concern the plan as a whole.</summary>

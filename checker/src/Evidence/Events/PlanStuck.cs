@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Seconds">For how long the cluster made no progress.</param>
 /// <param name="Awaited">What the plan was waiting for, for a person.</param>
 [EventType("plan-stuck")]
-public sealed record PlanStuck(double Seconds, ImmutableArray<string> Awaited) : EventData
+internal sealed record PlanStuck(double Seconds, ImmutableArray<string> Awaited) : EventData
 {
     public const string Name = "plan-stuck";
 

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>A node's response to a probe, which provokes a situation to test one design guarantee.</summary>
 /// <param name="Answer">Its error or reply, or why there is none.</param>
 [EventType("probe-answered")]
-public sealed record ProbeAnswered(ProbeResult Result, string Answer) : EventData
+internal sealed record ProbeAnswered(ProbeResult Result, string Answer) : EventData
 {
     public string Probe { get; init; } = "";
 

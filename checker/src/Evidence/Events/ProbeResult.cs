@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-public enum ProbeResult
+internal enum ProbeResult
 {
     /// <summary>The probed situation did not arise, or no relevant response came.</summary>
     Inconclusive,

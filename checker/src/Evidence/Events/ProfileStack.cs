@@ -6,4 +6,4 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Amount">Its goroutines, or its estimated live bytes.</param>
 /// <param name="Site">The innermost function in the node's own code, or else in any.</param>
 /// <param name="Frames">Each as <c>function (file:line)</c>, innermost first.</param>
-public sealed record ProfileStack(long Amount, string Site, ImmutableArray<string> Frames);
+internal sealed record ProfileStack(long Amount, string Site, ImmutableArray<string> Frames);

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>Records a leader's commit index and, sampled afterwards, the last log index of each voter.</summary>
 [EventType("quorum-observed")]
-public sealed record QuorumObserved(ulong Committed, ImmutableArray<ulong> Logged) : EventData
+internal sealed record QuorumObserved(ulong Committed, ImmutableArray<ulong> Logged) : EventData
 {
     public override string Describe() =>
         $"committed entry {Committed}, while the voters' logs end at {string.Join(", ", Logged)}";

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The Raft state changes that status polling detects; see <see cref="RaftObserved"/>.</summary>
-public enum RaftChange
+internal enum RaftChange
 {
     /// <summary>The node led when the plan began.</summary>
     LeaderFound,

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>A change in the Raft group, seen by polling the nodes' status while the plan ran.</summary>
 /// <param name="Term">The term of the last leader.</param>
 [EventType("raft-observed")]
-public sealed record RaftObserved(RaftChange Change, ulong Term) : EventData
+internal sealed record RaftObserved(RaftChange Change, ulong Term) : EventData
 {
     public const string Kind = "raft";
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Snapshot">The last entry that its newest snapshot covers; 0 for none.</param>
 /// <param name="IdleSeconds">For how long its log, its snapshot and its applied index had not changed.</param>
 [EventType("replica-observed")]
-public sealed record ReplicaObserved(ulong Applied, ulong Committed, ulong Snapshot, double IdleSeconds) : EventData
+internal sealed record ReplicaObserved(ulong Applied, ulong Committed, ulong Snapshot, double IdleSeconds) : EventData
 {
     public const string Name = "replica";
 

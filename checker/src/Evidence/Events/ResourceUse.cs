@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A sample of a node's resource usage. Unavailable measurements are null.</summary>
-public sealed record ResourceUse
+internal sealed record ResourceUse
 {
     /// <summary>The CPU time since the process started.</summary>
     public double? CpuSeconds { get; init; }

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>An idle node's resource usage at a checkpoint, comparable across the checkpoints of a run.</summary>
 [EventType("resources-measured")]
-public sealed record ResourcesMeasured(ResourceUse Use) : EventData
+internal sealed record ResourcesMeasured(ResourceUse Use) : EventData
 {
     /// <summary>Whether the suite told the node to serve profiles, so that their absence is a failure.</summary>
     public bool PprofEnabled { get; init; }

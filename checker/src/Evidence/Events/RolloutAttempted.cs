@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Status">The name of the gRPC status of a failed call; null if it succeeded.</param>
 /// <param name="Message">The error message of a failed call.</param>
 [EventType("rollout-attempted")]
-public sealed record RolloutAttempted(string? Status, string? Message) : EventData
+internal sealed record RolloutAttempted(string? Status, string? Message) : EventData
 {
     public override string Describe() => Status is null ? "ok" : $"{Status}: {Message}";
 }

@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A rollout step ended (<see cref="RunEventKind.RolloutEnd"/>).</summary>
 [EventType("rollout-ended")]
-public sealed record RolloutEnded(RolloutResult Result) : EventData
+internal sealed record RolloutEnded(RolloutResult Result) : EventData
 {
     public int? Attempts { get; init; }
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Driver"><c>process</c> or <c>docker</c>.</param>
 /// <param name="Node">The absolute path of the binary, or the name of the image.</param>
 [EventType("subject")]
-public sealed record RunSubject(string Driver, string Node) : EventData
+internal sealed record RunSubject(string Driver, string Node) : EventData
 {
     public const string ProcessDriver = "process";
     public const string DockerDriver = "docker";

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <param name="Reason">Why it is not ready, for a person.</param>
-public sealed record SetupResult(SetupStatus Status, string? Reason = null)
+internal sealed record SetupResult(SetupStatus Status, string? Reason = null)
 {
     public static SetupResult Ready { get; } = new(SetupStatus.Ready);
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// The index of the node's newest snapshot, up to which it had applied the log; 0 for none.
 /// </param>
 [EventType("sidecar-kept")]
-public sealed record SidecarKept(string Content, ulong Snapshot) : EventData
+internal sealed record SidecarKept(string Content, ulong Snapshot) : EventData
 {
     public const string Note = "sidecar-kept";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Epochs">The node's epoch under each key.</param>
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in early runs, which did not record it.</param>
 [EventType("sidecar-observed")]
-public sealed record SidecarObserved(string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
+internal sealed record SidecarObserved(string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
     : EventData
 {
     public static SidecarObserved Of(string raftId, Sidecar sidecar) =>

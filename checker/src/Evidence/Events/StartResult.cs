@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-public enum StartResult
+internal enum StartResult
 {
     /// <summary>The node opened its ports.</summary>
     Ready,

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The run's file system or another resource ran out, so later failures are not the node's fault.</summary>
 [EventType("store-full")]
-public sealed record StoreFull(long FreeBytes) : EventData
+internal sealed record StoreFull(long FreeBytes) : EventData
 {
     public const string Note = "store-full";
     internal const string ShortageNote = "machine-shortage";

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The suite itself could not run until this event, so its clients and proxies stood still.</summary>
 [EventType(Note)]
-public sealed record SuiteStalled(double Seconds) : EventData
+internal sealed record SuiteStalled(double Seconds) : EventData
 {
     public const string Note = "suite-stalled";
 

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>A step went ahead although what it waited for did not happen (<see cref="PlanBegan.Kind"/>).</summary>
 /// <param name="Awaited">What it waited for, for a person.</param>
 [EventType("wait-expired")]
-public sealed record WaitExpired(string Step, string Awaited) : EventData
+internal sealed record WaitExpired(string Step, string Awaited) : EventData
 {
     public const string Name = "wait-expired";
 

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// </summary>
 /// <param name="Issue">The id of the issue that asks for it.</param>
 [EventType("workaround-used")]
-public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
+internal sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
 {
     public const string Kind = "workaround";
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>Explains acknowledged writes that are in the Raft log and in no store, if the log shows why.</summary>
-public sealed record DroppedWritesExplanation : IssueExplanation
+internal sealed record DroppedWritesExplanation : IssueExplanation
 {
     /// <summary>The causes of dropped writes that this rule matches.</summary>
     public ImmutableArray<DropReason> Because { get; init; } = [];

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// Explains lost updates caused by a commit that was applied after a transaction's read, but with an earlier timestamp.
 /// The Raft log and the stores must prove each one.
 /// </summary>
-public sealed record LostUpdatesExplanation : IssueExplanation
+internal sealed record LostUpdatesExplanation : IssueExplanation
 {
     internal override ExplanationStage Stage => ExplanationStage.Infer;
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// sidecar. See <see cref="NodeWithoutKeys"/>.
 /// </summary>
 /// <param name="When">The event that caused the node to miss them.</param>
-public sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanation
+internal sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanation
 {
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Explanations.Writes;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>Explains Redis writes that were sent to a follower and that the Raft log applied more than once.</summary>
-public sealed record RepeatedWritesExplanation : IssueExplanation
+internal sealed record RepeatedWritesExplanation : IssueExplanation
 {
     /// <summary>The maximum number of times that one write may be applied per Raft term that it spans.</summary>
     public int Times { get; init; }

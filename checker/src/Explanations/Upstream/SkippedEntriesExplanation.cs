@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// A known-issue rule for a replica that skipped Raft entries which were committed but unapplied when it started. The
 /// replica's log output must show that backlog. Another replica must hold the entries' rows.
 /// </summary>
-public sealed record SkippedEntriesExplanation : IssueExplanation
+internal sealed record SkippedEntriesExplanation : IssueExplanation
 {
     /// <summary>The time, in nanoseconds, that a new leader may serve before polling detects it.</summary>
     private const long PollingDelay = 500_000_000;

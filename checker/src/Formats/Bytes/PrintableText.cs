@@ -4,7 +4,7 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
 /// <summary>Makes text from an input safe to print: it cannot move the cursor, start a line or reverse the text.</summary>
-public static class PrintableText
+internal static class PrintableText
 {
     /// <summary>Replaces every control character, line feeds included, with an escape such as <c>\u001b</c>.</summary>
     public static string Of(string text)

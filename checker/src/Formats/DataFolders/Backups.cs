@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// <summary>
 /// Recognizes copies of the data outside a data folder: snapshot files, offload roots and logical dumps.
 /// </summary>
-public static class Backups
+internal static class Backups
 {
     /// <summary>
     /// Checks whether the files include a snapshot copy, offload manifest, logical dump or freshly restored folder.

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// Tampers with rows and snapshots in a disk image and recomputes their checksums, so that no checksum detects the
 /// change.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DiskEdits
+internal static class DiskEdits
 {
     /// <summary>
     /// Finds the encrypted row versions under a key prefix whose bytes appear verbatim in a store file, so can be

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// Lets a fault damage the envelopes in Pebble's logs and tables without breaking Pebble's own checksums, so that the
 /// damage reaches the node's check of the GCM tag.
 /// </summary>
-public static class PebbleEnvelopes
+internal static class PebbleEnvelopes
 {
     /// <summary>
     /// How far to search for a row's GCM tag from the start of its record or block: this many bytes plus the row's

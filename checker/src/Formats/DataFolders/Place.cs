@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 /// <summary>The categories of on-disk location that the encryption rollout's guarantees distinguish.</summary>
-public enum Place
+internal enum Place
 {
     /// <summary>The Raft log's segment files (<c>wal/</c>).</summary>
     RaftLog,

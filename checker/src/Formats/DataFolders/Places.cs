@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 /// <summary>Classifies files by their location in the data directory (spec §12.5).</summary>
-public static class Places
+internal static class Places
 {
     private const int SegmentStem = 33;
 

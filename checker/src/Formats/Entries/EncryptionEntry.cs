@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Entries;
 /// <param name="Purpose">The purpose it names, for rotations and cutovers.</param>
 /// <param name="KeyId">The key it is about; for a bootstrap the storage key.</param>
 /// <param name="Registrations">The writers it registers.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EncryptionEntry(
+internal sealed record EncryptionEntry(
     EncryptionEntryKind Kind,
     KeyPurpose Purpose,
     uint KeyId,

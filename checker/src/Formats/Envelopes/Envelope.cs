@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 /// An encrypted storage or raft envelope (spec §2.3, §3.1): version ‖ flag ‖ BE4 key id ‖ nonce 12 ‖ ciphertext ‖ tag
 /// 16.
 /// </summary>
-public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
+internal readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
 {
     public const int Overhead = 34;
     public const int TagSize = 16;

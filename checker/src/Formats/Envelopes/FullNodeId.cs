@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 /// <summary>
 /// Derives a node's 64-bit id (spec §5.2) as FNV-1a of its raft id. Nonces and registry keys use the low 16 bits.
 /// </summary>
-public static class FullNodeId
+internal static class FullNodeId
 {
     private const ulong OffsetBasis = 0xCBF29CE484222325;
     private const ulong Prime = 0x100000001B3;

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 /// <summary>Data keys wrapped under the KEK (spec §1.4): nonce 12 ‖ AES-256-GCM ciphertext 32 ‖ tag 16, no AAD.</summary>
-public static class KeyWrap
+internal static class KeyWrap
 {
     public const int KeySize = 32;
     public const int WrappedSize = 60;

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 /// <summary>A deterministic nonce (spec §2.5): BE2 node id ‖ BE2 local epoch ‖ BE8 write count.</summary>
-public readonly record struct Nonce(ushort Node, ushort Epoch, ulong Count)
+internal readonly record struct Nonce(ushort Node, ushort Epoch, ulong Count)
 {
     public const int Size = 12;
 

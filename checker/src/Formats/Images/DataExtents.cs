@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>Finds the data ranges of a sparse or preallocated file, so that its holes need not be read.</summary>
-public static partial class DataExtents
+internal static partial class DataExtents
 {
     private const int SeekData = 3;
     private const int SeekHole = 4;

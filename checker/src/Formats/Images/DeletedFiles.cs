@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// <summary>
 /// Finds files that a live process has deleted but still holds open, whose data is therefore still on disk.
 /// </summary>
-public static class DeletedFiles
+internal static class DeletedFiles
 {
     private const string Mark = " (deleted)";
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// Makes the folder of a disk smaller without losing a byte: cuts off the zeros at the end of preallocated files and,
 /// on request, moves large files into an archive. <see cref="FolderImage"/> reads the result as the original.
 /// </summary>
-public static class DiskCompactor
+internal static class DiskCompactor
 {
     private const int Page = 4096;
 

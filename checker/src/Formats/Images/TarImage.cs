@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// Builds disk images from a POSIX or GNU tar stream (plain, gzip, xz or zstd). Files are extracted sparsely to a
 /// private folder, never under their archive names, and deleted on disposal.
 /// </summary>
-public sealed class TarImage : IDisposable
+internal sealed class TarImage : IDisposable
 {
     public const int MaximumFiles = 1_000_000;
 

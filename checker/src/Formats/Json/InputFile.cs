@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
 /// <summary>Opens a recorded file for reading, decompressing gzip content regardless of the file name.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class InputFile
+internal static class InputFile
 {
     private const int BufferSize = 1 << 16;
 

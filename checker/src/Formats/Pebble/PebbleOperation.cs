@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>One operation on one key, from a table or from a log.</summary>
@@ -7,8 +5,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 /// <param name="Value">The raw row value, where there is one.</param>
 /// <param name="Sequence">Its sequence number: the highest of a key wins.</param>
 /// <param name="Offset">Where its block or record stands in the file.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PebbleOperation(PebbleOperationKind Kind, ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value, ulong Sequence, long Offset)
+internal sealed record PebbleOperation(PebbleOperationKind Kind, ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value, ulong Sequence, long Offset)
 {
     /// <summary>Whether the operation writes a value, as a set or merge.</summary>
     public bool IsSet => Kind is PebbleOperationKind.Set or PebbleOperationKind.SetWithDelete or PebbleOperationKind.Merge;

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>Pebble's internal key kinds, limited to those relevant to rows.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum PebbleOperationKind
+internal enum PebbleOperationKind
 {
     Delete = 0,
     Set = 1,

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
@@ -9,8 +8,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <param name="FullNode">The 64-bit node id in its value.</param>
 /// <param name="FirstSeen">The first epoch that was registered.</param>
 /// <param name="LastSeen">The last epoch that was registered.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort FirstSeen, ushort LastSeen)
+internal sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort FirstSeen, ushort LastSeen)
 {
     public long Offset { get; init; }
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <summary>The nine bytes before a versioned row's body (spec §2.2): flags ‖ LE8 expiry.</summary>
 /// <param name="Flags">Bit 0 tombstone, bits 1–2 encryption state, the rest zero.</param>
 /// <param name="ExpireAt">In units of the hybrid logical clock; 0 for never.</param>
-public readonly record struct RowHeader(byte Flags, ulong ExpireAt)
+internal readonly record struct RowHeader(byte Flags, ulong ExpireAt)
 {
     public const int Size = 9;
     public const byte ClearLive = 0x00;

@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RowKind
+internal enum RowKind
 {
     /// <summary>A version of a key (spec §2.2).</summary>
     Version,

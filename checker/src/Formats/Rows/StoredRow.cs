@@ -1,13 +1,11 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
 /// <summary>A raw row of the store, as a snapshot, a table, a log or the reference node's database holds it (spec §2.2).</summary>
 /// <param name="Offset">Where in its file it was read; for compressed tables where its block stands.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value, long Offset)
+internal sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value, long Offset)
 {
     private const int TimestampSize = 8;
 

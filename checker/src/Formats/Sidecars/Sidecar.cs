@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 /// <summary>A node's <c>keys.json</c> (spec §4.2).</summary>
-public sealed record Sidecar
+internal sealed record Sidecar
 {
     public required int Version { get; init; }
 

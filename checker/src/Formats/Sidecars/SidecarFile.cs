@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 /// Locates a node's key sidecar in a disk image by its configured path (spec §4.1), ignoring copies. Without that path,
 /// it picks the shallowest <c>keys.json</c>, preferring one in an <c>encryption</c> folder.
 /// </summary>
-public static class SidecarFile
+internal static class SidecarFile
 {
     private const string Folder = "encryption";
 

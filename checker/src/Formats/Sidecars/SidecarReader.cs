@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 /// <summary>Reads and validates sidecars as spec §4.2 demands.</summary>
-public static class SidecarReader
+internal static class SidecarReader
 {
     public const string FileName = "keys.json";
 

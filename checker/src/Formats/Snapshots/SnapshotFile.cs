@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 /// <summary>Reads an FSM snapshot (spec §11): header, store part in one of three formats, CRC-32C of all that.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SnapshotFile(DiskFile file)
+internal sealed class SnapshotFile(DiskFile file)
 {
     private const int MagicSize = 8;
     private const int MinimumExtension = 16;

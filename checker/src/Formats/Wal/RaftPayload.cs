@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Wal;
 /// <summary>The framing of a normal entry's data (spec §3.1): version ‖ BE8 id ‖ payload. The header is never encrypted.</summary>
 /// <param name="Framing">1 proposal, 2 read-index context, 3 context of a configuration change.</param>
 /// <param name="Body">The FSM bytes, in clear or inside a raft envelope.</param>
-public readonly record struct RaftPayload(byte Framing, ulong Id, ReadOnlyMemory<byte> Body)
+internal readonly record struct RaftPayload(byte Framing, ulong Id, ReadOnlyMemory<byte> Body)
 {
     /// <summary>The framing byte of a proposal, the only kind of entry that is encrypted.</summary>
     public const byte Proposal = 1;

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Wal;
 /// <param name="Data">What was proposed, with its framing header.</param>
 /// <param name="File">The segment.</param>
 /// <param name="Offset">The record's byte offset in the segment.</param>
-public sealed record WalEntry(int Type, ulong Term, ulong Index, ReadOnlyMemory<byte> Data, string File, long Offset)
+internal sealed record WalEntry(int Type, ulong Term, ulong Index, ReadOnlyMemory<byte> Data, string File, long Offset)
 {
     /// <summary>The offset just after the entry's WAL record.</summary>
     internal long End { get; init; }

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
 /// <summary>Replays the etcd WAL segments of one disk image in order.</summary>
-public sealed class WalLog
+internal sealed class WalLog
 {
     private readonly List<WalSegment> _segments;
     private ulong _firstSnapshot;

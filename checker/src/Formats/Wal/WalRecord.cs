@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
 /// <summary>A record of an etcd write-ahead log.</summary>
@@ -7,5 +5,4 @@ namespace Elastickv.Jepsen.Checker.Formats.Wal;
 /// <param name="Offset">The offset of its length word in the segment.</param>
 /// <param name="End">The offset just after its padding.</param>
 /// <param name="Intact">Whether its chained checksum is valid and its padding is zero.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WalRecord(WalRecordType Type, ReadOnlyMemory<byte> Data, long Offset, long End, bool Intact);
+internal sealed record WalRecord(WalRecordType Type, ReadOnlyMemory<byte> Data, long Offset, long End, bool Intact);

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
 /// <summary>What a record of an etcd write-ahead log holds (spec §11.3).</summary>
-public enum WalRecordType
+internal enum WalRecordType
 {
     Metadata = 1,
     Entry = 2,

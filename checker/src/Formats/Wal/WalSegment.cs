@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Wal;
 /// A record is a little-endian length word (56 bits of length and, if the top bit is set, three of padding), a protobuf
 /// message of type, CRC and data, and zeros up to a multiple of eight.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WalSegment(DiskFile file)
+internal sealed class WalSegment(DiskFile file)
 {
     private const int Sector = 512;
     private const ulong LengthMask = (1UL << 56) - 1;

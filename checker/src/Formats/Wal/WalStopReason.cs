@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
-public enum WalStopReason
+internal enum WalStopReason
 {
     /// <summary>The file ends after a whole record.</summary>
     EndOfFile,

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes.GoRuntime;
 
-public sealed class GoReportsTests
+internal sealed class GoReportsTests
 {
     private const string Quit = "SIGQUIT: quit";
 

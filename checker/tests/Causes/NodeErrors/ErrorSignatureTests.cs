@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes.NodeErrors;
 
-public sealed class ErrorSignatureTests
+internal sealed class ErrorSignatureTests
 {
     private const string Sentinel = "encryption: sidecar local_epoch for the active storage DEK is at or below the local "
         + "writer-registry's last_seen_local_epoch, which would replay the GCM nonce prefix; refusing to start (see §9.1)";

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes.NodeErrors;
 
-public sealed class FatalReportsTests
+internal sealed class FatalReportsTests
 {
     [TestCase("panic: runtime error: makeslice: cap out of range", "panic: makeslice: cap out of range in kv.(*Store).scan")]
     [TestCase("panic: runtime error: index out of range [5] with length 3", "panic: index out of range in kv.(*Store).scan")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
 namespace Elastickv.Jepsen.Checker.Tests.Causes.NodeErrors;
 
-public sealed class PlaceholderTests
+internal sealed class PlaceholderTests
 {
     [TestCase("the log ends at 17 but 20 is committed", "the log ends at N but N is committed")]
     [TestCase("entries up to 9 were committed, the log ends at 7", "entries up to N were committed, the log ends at N")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Explanations;
 
-public sealed class CallSpanTests
+internal sealed class CallSpanTests
 {
     [TestCase("read @5-8", "from #0 to #1, 0.005000 to 0.008000 s")]
     [TestCase("read @0-8", "from #0 to #1, 0.000000 to 0.008000 s")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Explanations;
 
-public sealed class MinimiserTests
+internal sealed class MinimiserTests
 {
     [Test]
     public void Minimising_keeps_only_the_required_parts([Values(0, 1, 16, 17, 50)] int count)

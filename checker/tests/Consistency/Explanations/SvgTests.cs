@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Explanations;
 
-public sealed class SvgTests
+internal sealed class SvgTests
 {
     [Test]
     public void Characters_invalid_in_XML_are_escaped_or_replaced()

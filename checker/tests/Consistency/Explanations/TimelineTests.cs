@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Explanations;
 
-public sealed class TimelineTests
+internal sealed class TimelineTests
 {
     [TestCase(1, 0, 1)]
     [TestCase(1, -1, 0)]

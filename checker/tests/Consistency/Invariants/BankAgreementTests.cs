@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 /// The bank against linearizability, tried in full. A history of a bank is too long for that, so the checker judges each read by itself: it may overlook what only several reads together
 /// show, but must never find fault with a history that is right.
 /// </summary>
-public sealed class BankAgreementTests
+internal sealed class BankAgreementTests
 {
     private const long Opening = 100;
     private static readonly int Histories = Thoroughness.Of(100_000);

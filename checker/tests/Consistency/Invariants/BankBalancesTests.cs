@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public class BankBalancesTests
+internal class BankBalancesTests
 {
     private readonly List<Operation> _history = [];
 

@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class BankTests
+internal sealed class BankTests
 {
     private static HistoryBuilder Twice => new HistoryBuilder().Does("read", Accounts(10, 0), 0, 1).Does("read", Accounts(4, 6), 2, 3);
 

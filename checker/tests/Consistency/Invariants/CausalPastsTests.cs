@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class CausalPastsTests
+internal sealed class CausalPastsTests
 {
     [TestCase("0:read 1; 1:read 1; 1:write 1", "causal-cycle #3 #5: causal cycle: #3 (read 1 by process 1) saw the value of #5 (write 1 by process 1), a write that causally depends on that read.")]
     public void A_cycle_entered_at_a_write_is_reported_at_its_read(string history, string expected) =>

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class CausalRegistersTests
+internal sealed class CausalRegistersTests
 {
     /// <summary>Each word is an operation of one process, <c>process:key=value</c> a write and <c>process:key?value</c> a read; one after the other.</summary>
     [TestCase("1:x=1 2:x?1 2:y=2 3:y?2 3:x?1", null, TestName = "What follows is seen")]

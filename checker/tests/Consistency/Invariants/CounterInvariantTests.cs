@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class CounterInvariantTests
+internal sealed class CounterInvariantTests
 {
     // 5 for certain before the read, 2 while it runs, 1 perhaps, and perhaps 3 taken away.
     private static HistoryBuilder Adds => new HistoryBuilder().Does("add", 5, 0, 1).Does("add", 1, 2, 3, OperationType.Info).Does("add", -3, 4, 30).Does("add", 2, 11, 30);

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class InsertOrderTests
+internal sealed class InsertOrderTests
 {
     private static HistoryBuilder InTurn => new HistoryBuilder().Does("write", 1, 0, 1).Does("write", 2, 2, 3);
 

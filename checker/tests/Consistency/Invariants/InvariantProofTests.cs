@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
 /// <summary>The operations that a violation names show it by themselves; without any one of them, or without knowing how it ended, it is not there.</summary>
 [Category("Slow")]
-public sealed class InvariantProofTests
+internal sealed class InvariantProofTests
 {
     private static readonly int Invalid = Thoroughness.Of(10_000);
 

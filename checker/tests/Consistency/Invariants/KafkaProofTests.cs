@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
 /// <summary>The operations that a violation of a log names show it by themselves; without any one of them nothing of the kind is there that is true of all.</summary>
 [Category("Slow")]
-public sealed class KafkaProofTests
+internal sealed class KafkaProofTests
 {
     private static readonly int Invalid = Thoroughness.Of(10_000);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class MonotonicReadsTests
+internal sealed class MonotonicReadsTests
 {
     [Test]
     public void A_process_that_sees_a_key_go_back_is_a_violation() => Assert.That(Check((0, "x", 1), (0, "x", 3), (0, "x", 2)), Is.EqualTo(Verdict.Invalid));

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class ObservationsTests
+internal sealed class ObservationsTests
 {
     [Test]
     public void All_violations_are_counted_with_100_listed_and_the_first_explained()

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class OperationStatisticsTests
+internal sealed class OperationStatisticsTests
 {
     [Test]
     public void Operations_are_counted_by_how_they_ended()

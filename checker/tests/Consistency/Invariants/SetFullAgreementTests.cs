@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
 /// <summary>What set-full says of lost elements against the definition, read off the history call by call.</summary>
-public sealed class SetFullAgreementTests
+internal sealed class SetFullAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);
 

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class SetFullTests
+internal sealed class SetFullTests
 {
     private const long Second = 1_000_000_000;
 

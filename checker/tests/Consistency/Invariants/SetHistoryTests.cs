@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class SetHistoryTests
+internal sealed class SetHistoryTests
 {
     [TestCase("read [1]", "garbage-read #1: #1 (read [1] by process 0) saw 1, which no operation could have added.")]
     [TestCase("read [1]; add 1", "future-read #1 #3: #1 (read [1] by process 0) saw 1 before any add of it began.")]

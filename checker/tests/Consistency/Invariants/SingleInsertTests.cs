@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class SingleInsertTests
+internal sealed class SingleInsertTests
 {
     [Test]
     public void Two_inserts_of_one_key_are_a_violation() => IsOnly("G2", Check("adya-g2", new HistoryBuilder().Does("insert", Row(1, 7), 0, 2).Does("insert", Row(1, 8), 1, 3)));

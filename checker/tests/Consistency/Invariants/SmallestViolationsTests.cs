@@ -7,7 +7,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class SmallestViolationsTests
+internal sealed class SmallestViolationsTests
 {
     private static readonly Explanation Original = new("As it was.\n");
 

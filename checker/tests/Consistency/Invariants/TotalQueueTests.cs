@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class TotalQueueTests
+internal sealed class TotalQueueTests
 {
     private static HistoryBuilder Two => new HistoryBuilder().Does("enqueue", 1, 0, 1).Does("enqueue", 2, 2, 3);
 

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.InvariantRun;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class UniqueIdsTests
+internal sealed class UniqueIdsTests
 {
     private static HistoryBuilder Two => new HistoryBuilder().Does("generate", 1, 0, 1).Does("generate", 2, 0, 1);
 

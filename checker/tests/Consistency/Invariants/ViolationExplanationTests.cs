@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-public sealed class ViolationExplanationTests
+internal sealed class ViolationExplanationTests
 {
     private static readonly Finding Lost = new("lost", "It is lost.");
 

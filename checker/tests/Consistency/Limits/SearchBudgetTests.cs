@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Limits;
 
-public sealed class SearchBudgetTests
+internal sealed class SearchBudgetTests
 {
     private static readonly SearchLimits Limits = new(TimeSpan.FromSeconds(10), 100);
 

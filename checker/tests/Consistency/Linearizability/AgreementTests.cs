@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>Both procedures against the definition, on many small histories; about half of them valid.</summary>
-public sealed class AgreementTests
+internal sealed class AgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
-public sealed class CheckReportTests
+internal sealed class CheckReportTests
 {
     [Test]
     public void Violations_are_listed_before_inconclusive_findings() => Assert.That(

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>Everything that is said of small histories that are wrong, each in its own way: what was counted, the finding, and the proof in words.</summary>
-public sealed class FindingTextTests
+internal sealed class FindingTextTests
 {
     private const string Long = "a value that is much too long to be told whole";
 

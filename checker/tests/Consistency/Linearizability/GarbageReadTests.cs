@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>A value that nobody wrote is wrong in every model, and found at once, however hopeless the search for an order is.</summary>
-public sealed class GarbageReadTests
+internal sealed class GarbageReadTests
 {
     private const int Concurrent = 40;
 

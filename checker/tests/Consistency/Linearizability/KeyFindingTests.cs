@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
-public sealed class KeyFindingTests
+internal sealed class KeyFindingTests
 {
     [TestCase("write 1; write 2; read 1")]
     [TestCase("write 1; read nil")]

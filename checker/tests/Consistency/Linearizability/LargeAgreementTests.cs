@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>The near-linear procedure against the search, on histories that are far too large for brute force.</summary>
-public sealed class LargeAgreementTests
+internal sealed class LargeAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(10_000);
 

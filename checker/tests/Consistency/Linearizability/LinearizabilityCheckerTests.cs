@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
-public sealed class LinearizabilityCheckerTests
+internal sealed class LinearizabilityCheckerTests
 {
     [Test]
     public void Overlapping_calls_may_take_effect_in_any_order() =>

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
-public sealed class LinearizableModelTests
+internal sealed class LinearizableModelTests
 {
     [Test]
     public void Registers_that_never_share_an_operation_are_checked_separately()

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>Every model against the definition, on many small histories, valid and invalid.</summary>
 [Category("Slow")]
-public sealed class ModelAgreementTests
+internal sealed class ModelAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);
 

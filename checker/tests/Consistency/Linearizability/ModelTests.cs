@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 /// Each specification, call by call. A call is written <c>enqueue 1</c>, with a question mark where its outcome is not known; behind it stands the state that it leaves, <c>no</c> where it
 /// cannot have happened, <c>unknown</c> where the model has no call with such a value, or <c>foreign</c> where it has no such function. Marks before the call: <c>r</c> for one that changes nothing, <c>o</c> for one that says something of the state before.
 /// </summary>
-public sealed class ModelTests
+internal sealed class ModelTests
 {
     [Test]
     public void Register() => Tell(

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
-public sealed class PartitionJudgeTests
+internal sealed class PartitionJudgeTests
 {
     /// <summary>Enough for one long key, but not half of it.</summary>
     private const long ForOne = 1_100 * WatchedModel.StateBytes;

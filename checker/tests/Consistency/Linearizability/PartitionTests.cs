@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
-public sealed class PartitionTests
+internal sealed class PartitionTests
 {
     [TestCase(0, 1, "n1")]
     [TestCase(1, 0, "n0")]

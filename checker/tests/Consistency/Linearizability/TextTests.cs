@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>Histories of put and append as the MIT labs make them: fifty clients, lists of pieces, hardly any order in time.</summary>
-public sealed class TextTests
+internal sealed class TextTests
 {
     private const int Clients = 50;
     private const int Calls = 250;

@@ -11,7 +11,7 @@ using Invention = Elastickv.Jepsen.Checker.Tests.Oracles.RandomCalls.Invention;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>The fast ways to decide sets and queues whose elements are unique, against the search, on histories too large for brute force.</summary>
-public sealed class UniqueElementTests
+internal sealed class UniqueElementTests
 {
     private const int Calls = 30;
     private const int Elements = 8;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.MessageQueues;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.MessageQueues;
 
-public sealed class MessageGroupsTests
+internal sealed class MessageGroupsTests
 {
     [TestCase("send/q [a 1]; send/q [b 2]; receive/q 2; delete?/q 2; drain/q [1]", "send q.a 1, send q.b 2, receive q.b 2, delete q.b 2, drain q.a [1], drain q.b []")]
     [TestCase("send [a 1]; receive 1; drain?", "send .a 1, receive .a 1, drain .a []")]

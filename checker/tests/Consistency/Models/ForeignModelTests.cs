@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class ForeignModelTests
+internal sealed class ForeignModelTests
 {
     [Test]
     public void The_wrapper_returns_the_results_of_the_wrapped_model()

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class HistoryJudgeTests
+internal sealed class HistoryJudgeTests
 {
     private const string History = """
         {"process":0,"type":"invoke","f":"read","key":"x"}

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class HistoryModelCatalogueTests
+internal sealed class HistoryModelCatalogueTests
 {
     /// <summary>What <c>check --model</c> offers.</summary>
     [Test]

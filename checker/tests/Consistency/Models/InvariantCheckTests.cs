@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class InvariantCheckTests
+internal sealed class InvariantCheckTests
 {
     [Test]
     public void A_cancelled_invariant_check_throws([Values("set-full", "counter-bounds", "expiry", "causal", "comments", "kafka", "total-queue")] string model) =>

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class JudgeProgressTests
+internal sealed class JudgeProgressTests
 {
     [Test]
     public void Time_counts_for_reading_until_that_ends_and_then_for_the_check()

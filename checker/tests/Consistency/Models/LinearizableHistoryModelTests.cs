@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Models;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class LinearizableHistoryModelTests
+internal sealed class LinearizableHistoryModelTests
 {
     [Test]
     public void For_single_objects_strict_serializability_is_offered_too() =>

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class ModelAssemblyTests
+internal sealed class ModelAssemblyTests
 {
     private static readonly string Tests = typeof(ModelAssemblyTests).Assembly.Location;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class ModelCaseTests
+internal sealed class ModelCaseTests
 {
     private static readonly Dictionary<string, ModelCase> Cases = "redis-recorded redis-differences dynamodb s3 sqs"
         .Split(' ').SelectMany(ModelCase.Read).ToDictionary(one => $"{one.Model}, {one.Name}", StringComparer.Ordinal);

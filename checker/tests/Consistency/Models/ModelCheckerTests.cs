@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class ModelCheckerTests
+internal sealed class ModelCheckerTests
 {
     [Test]
     public void An_unknown_model_is_refused() =>

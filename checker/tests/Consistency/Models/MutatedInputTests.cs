@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
 /// <summary>Whatever stands in a file, there is a verdict or a clear error.</summary>
 [Category("Slow")]
-public sealed class MutatedInputTests
+internal sealed class MutatedInputTests
 {
     /// <summary>A million of them where it is thorough.</summary>
     private static readonly int InputsPerFormat = Thoroughness.Of(200_000, quick: 2_000);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
 /// <summary>Independent keys, initial values, and names and values as other tools write them.</summary>
-public sealed class OrdinaryHistoryTests
+internal sealed class OrdinaryHistoryTests
 {
     [TestCase("list-append", "txn/x [[:append a 1]]; txn/y [[:r a nil]] -> [[:r a []]]")]
     [TestCase("rw-register", "txn/x [[:w a 1]]; txn/y [[:w a 1]]; txn/y [[:r a nil]] -> [[:r a 1]]")]

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
 /// <summary>Every model draws what is wrong, and finding, text and picture name the same operations.</summary>
-public sealed class PictureTests
+internal sealed class PictureTests
 {
     /// <summary>For each model a wrong history: function, what was asked, what was answered; one operation after the other, each by a process of its own.</summary>
     private static readonly Dictionary<string, string[]> Wrong = new(StringComparer.Ordinal)

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
 /// <summary>Small files that once got a wrong answer, each with the right one.</summary>
-public sealed class RecordedHistoriesTests
+internal sealed class RecordedHistoriesTests
 {
     [TestCase("queue-found-empty-twice.jsonl", "queue", null, Verdict.Invalid)]
     [TestCase("set-of-pairs.edn", "set", null, Verdict.Valid)]

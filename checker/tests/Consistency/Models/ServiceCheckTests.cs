@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class ServiceCheckTests
+internal sealed class ServiceCheckTests
 {
     private static readonly Dictionary<string, string> Queue = new(StringComparer.Ordinal)
     {

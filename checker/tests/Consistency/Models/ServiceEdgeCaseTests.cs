@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Consistency.Models.ServiceCalls;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
-public sealed class ServiceEdgeCaseTests
+internal sealed class ServiceEdgeCaseTests
 {
     private const string Key = "'pk':{'S':'p'}", Address = $"'TableName':'t','Key':{{{Key}}}";
     private const string Refused = "{'Error':'ValidationException'}";

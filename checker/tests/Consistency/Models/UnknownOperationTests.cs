@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
 /// <summary>No violation is proven by leaving out an operation that the model does not know.</summary>
-public sealed class UnknownOperationTests
+internal sealed class UnknownOperationTests
 {
     private const int Seeds = 40;
 

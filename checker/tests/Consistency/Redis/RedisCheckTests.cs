@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Redis;
 
-public sealed class RedisCheckTests
+internal sealed class RedisCheckTests
 {
     private const string WrongType = "[[error WRONGTYPE]]";
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Redis;
 
-public sealed class ScriptLeftoversTests
+internal sealed class ScriptLeftoversTests
 {
     private const string Deadline = "a script gives a new key an expired deadline";
     private const string Members = "a script brings back the members of a sorted set";

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
-public sealed class MemberHistoryTests
+internal sealed class MemberHistoryTests
 {
     [TestCase("add [a 1]; read [[a 1] [a 1]]", "wrong-order #3: #3 (read [[a 1] [a 1]] by process 1) is not a valid result for a sorted set: a appears twice.")]
     [TestCase("add/y [a 1]; read/z [[a 1]]", "garbage-read #3: #3 (read [[a 1]] by process 1) saw a, which no operation could have added.")]

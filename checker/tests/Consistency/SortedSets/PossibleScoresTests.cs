@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
 /// <summary>One member, m, and reads of the scores from 2 to 4 that show nobody.</summary>
-public sealed class PossibleScoresTests
+internal sealed class PossibleScoresTests
 {
     private const string Read = "read \"2 4\" -> []";
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
-public sealed class ShownMembersTests
+internal sealed class ShownMembersTests
 {
     [TestCase("[[a 5] [b 5] [c 9]]", "5 9", null)]
     [TestCase("[[a -6]]", "-5 9", "a has score -6, outside the range -5 to 9")]

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
 /// <summary>Sorted sets of the members a and b, whose scores are set, and c, whose score is only incremented.</summary>
 [Category("Slow")]
-public sealed class SortedSetAgreementTests
+internal sealed class SortedSetAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);
     private static readonly string[] Members = ["a", "b", "c"];

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
-public class SortedSetModelTests
+internal class SortedSetModelTests
 {
     private const string Range = "\"5 9\"";
 

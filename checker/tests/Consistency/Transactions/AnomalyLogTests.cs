@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
-public sealed class AnomalyLogTests
+internal sealed class AnomalyLogTests
 {
     [Test]
     public void All_anomalies_of_a_name_are_counted_and_the_shortest_are_kept()

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>Explanations as a person reads them.</summary>
-public sealed class ExplanationTests
+internal sealed class ExplanationTests
 {
     [Test]
     public void A_planted_g_single_of_lists_is_explained_by_its_values()

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>Histories of thousands of transactions with many clients, as a nightly run leaves them.</summary>
-public sealed class LargeHistoryTests
+internal sealed class LargeHistoryTests
 {
     private const int Transactions = 5000;
     private const int Many = 1000;

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>The checker against the definitions, on many small histories; about half of them are wrong.</summary>
 [Category("Slow")]
-public sealed class OracleAgreementTests
+internal sealed class OracleAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);
     private static readonly int Puzzles = Thoroughness.Of(100_000);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>Every anomaly by its name, in list-append histories that have it and no graver one.</summary>
-public sealed class PlantedAppendAnomalyTests
+internal sealed class PlantedAppendAnomalyTests
 {
     [Test]
     public void G0_is_found() => AssertFound("G0", "read-uncommitted", new TransactionScript()

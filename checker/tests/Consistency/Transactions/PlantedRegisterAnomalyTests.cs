@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>Every anomaly by its name that registers can show. Who wrote over whom is never seen, so there is no G0.</summary>
-public sealed class PlantedRegisterAnomalyTests
+internal sealed class PlantedRegisterAnomalyTests
 {
     [Test]
     public void G1a_is_found() => AssertFound("G1a", "read-committed", new TransactionScript()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>The checker on the history of a run, which holds other operations too.</summary>
-public sealed class RecordedRunTests
+internal sealed class RecordedRunTests
 {
     [Test]
     public void Other_operations_are_left_out()

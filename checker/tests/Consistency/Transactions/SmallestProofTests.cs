@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 /// one out is to leave out what others read of it, too: a list loses its elements, and what a register was read as is not known.
 /// </summary>
 [Category("Slow")]
-public sealed class SmallestProofTests
+internal sealed class SmallestProofTests
 {
     private static readonly int Invalid = Thoroughness.Of(10_000);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>What becomes of anomalies that name too much, too little or something else, where serializability was asked for.</summary>
-public sealed class SmallestProofsTests
+internal sealed class SmallestProofsTests
 {
     [Test]
     public void A_smaller_anomaly_nested_in_the_only_anomaly_is_listed_first() =>

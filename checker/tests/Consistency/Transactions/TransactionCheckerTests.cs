@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
-public sealed class TransactionCheckerTests
+internal sealed class TransactionCheckerTests
 {
     private const string Fractured = "w x 1; w y 1 | r x 1; r y nil";
     private const string CycleOfWrites = "append x 1; append y 1 | append x 2; append y 2 | r x [1 2]; r y [2 1]";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
-public sealed class TransactionOptionsTests
+internal sealed class TransactionOptionsTests
 {
     /// <summary>One process overwrites x, and others see that.</summary>
     private static TransactionScript Overwritten => new TransactionScript()

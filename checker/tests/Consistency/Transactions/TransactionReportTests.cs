@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
-public sealed class TransactionReportTests
+internal sealed class TransactionReportTests
 {
     [Test]
     public void Up_to_four_anomalies_are_explained_with_the_most_severe_first_and_then_the_shortest()

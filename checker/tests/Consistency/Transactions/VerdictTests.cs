@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>What makes a history valid, and what unknown.</summary>
-public sealed class VerdictTests
+internal sealed class VerdictTests
 {
     private static readonly SearchLimits NoMemory = new(TimeSpan.FromMinutes(1), 1000);
 

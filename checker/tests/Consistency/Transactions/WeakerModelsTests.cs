@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
-public sealed class WeakerModelsTests
+internal sealed class WeakerModelsTests
 {
     /// <summary>Snapshot isolation and update serializability hold, and with them all that is below repeatable read.</summary>
     [Test]

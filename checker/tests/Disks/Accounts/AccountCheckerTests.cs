@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Accounts;
 
 /// <summary>Every byte of a disk is explained; what nobody can explain and looks like a value is a doubt, however it was changed.</summary>
-public sealed class AccountCheckerTests
+internal sealed class AccountCheckerTests
 {
     private readonly Random _random = new(19);
 

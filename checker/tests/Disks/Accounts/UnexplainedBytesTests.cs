@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Accounts;
 
-public sealed class UnexplainedBytesTests
+internal sealed class UnexplainedBytesTests
 {
     [TestCase(0, 70_000, 0, 5)]
     [TestCase(1, 70_000, 10, 4)]

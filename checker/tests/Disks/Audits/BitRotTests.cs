@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>One rotten bit in what a checksum covers is damage, whatever it seems to say: it never proves that anybody did wrong, and it is named with its place.</summary>
 [Category("Slow")]
-public sealed class BitRotTests
+internal sealed class BitRotTests
 {
     private static readonly string[] Phases = [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
 

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>A disk that was captured in the midst of trouble beside the disks of the end: what it may lack, and what it may not hold.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CapturesDuringTheRunTests
+internal sealed class CapturesDuringTheRunTests
 {
     private const string Label = "f9-rollback-sidecar";
     private const int NonceAt = 6;

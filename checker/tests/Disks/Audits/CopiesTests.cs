@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>What a kill leaves, restored clusters, and keys under the KEK.</summary>
-public sealed class CopiesTests
+internal sealed class CopiesTests
 {
     [Test]
     public void A_leftover_may_repeat_a_row_but_not_reuse_its_nonce(

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 /// Damaged files of each format that a disk is read from: no reader may throw, hang or take memory out of proportion,
 /// and where a format has checksums, nothing may be lost or changed without being listed.
 /// </summary>
-public sealed class DamagedInputTests
+internal sealed class DamagedInputTests
 {
     /// <summary>Inputs are some kilobytes: a length that is believed would show here.</summary>
     private const long MostAllocated = 32 << 20;

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
-public sealed class DiskAuditTests
+internal sealed class DiskAuditTests
 {
     [Test]
     public void Every_checker_returns_a_named_result_even_without_disks() => Assert.That(

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
-public sealed class DiskFactsTests
+internal sealed class DiskFactsTests
 {
     [Test]
     public void Keys_are_counted_once_and_the_last_capture_decides_which_are_active()

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>A client's key may be named like the rows that a node keeps for itself.</summary>
-public sealed class InternalNamesTests
+internal sealed class InternalNamesTests
 {
     private const string Version = "\u00fe]6e\u0001\u00b6\u00ff\u00ff";
     private const string Writer = "!encryption|writers|\0\0\0\u0001|\u00d4\u00c0";

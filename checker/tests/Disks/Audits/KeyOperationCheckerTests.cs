@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class KeyOperationCheckerTests
+internal sealed class KeyOperationCheckerTests
 {
     private readonly ForgedCluster _cluster = new();
 

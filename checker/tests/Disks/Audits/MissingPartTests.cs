@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>A real node's disk that lacks a part which every node has.</summary>
-public sealed class MissingPartTests
+internal sealed class MissingPartTests
 {
     private static readonly string[] Phases = [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
 

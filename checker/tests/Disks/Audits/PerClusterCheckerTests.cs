@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
-public sealed class PerClusterCheckerTests
+internal sealed class PerClusterCheckerTests
 {
     [TestCase("a", Verdict.Invalid, "cluster a: wrong")]
     [TestCase("b", Verdict.Invalid, "cluster b: wrong")]

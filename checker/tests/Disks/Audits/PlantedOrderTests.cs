@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>Things that are each in order and do not fit to what was before them: to the log, to a rotation, to the node's own past.</summary>
-public sealed class PlantedOrderTests
+internal sealed class PlantedOrderTests
 {
     private static readonly (string Name, string Kind, Action<ForgedCluster> Plant)[] Plants =
     [

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>What all nodes have alike, or lack alike, and no entry of the log explains. Each thing is sealed, numbered and placed as it should be, and no list of values knows it.</summary>
-public sealed class PlantedOutsideLogTests
+internal sealed class PlantedOutsideLogTests
 {
     private const ulong Last = ForgedCluster.LastSnapshot;
     private static readonly ulong Time = ForgedCluster.TimestampAt(390) + 7;

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>Rows that all nodes have alike and that no list of values knows: only their place in the log tells that they are wrong.</summary>
-public sealed class PlantedRowTests
+internal sealed class PlantedRowTests
 {
     private static readonly ulong Time = ForgedCluster.TimestampAt(225) + 7;
 

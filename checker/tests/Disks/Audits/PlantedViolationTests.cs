@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 /// from a client the operation.
 /// </summary>
 [Category("Slow")]
-public sealed class PlantedViolationTests
+internal sealed class PlantedViolationTests
 {
     private const ulong Sealed = 225;
     private const ulong Other = 226;

@@ -17,7 +17,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>What the real node does differently from the reference node, and rightly so.</summary>
-public sealed class RealNodeHabitsTests
+internal sealed class RealNodeHabitsTests
 {
     [TestCase("wal/0000000000000000-0000000000000000.wal.broken", Place.RaftLog)]
     [TestCase("wal/copy.wal.broken", Place.Other)]

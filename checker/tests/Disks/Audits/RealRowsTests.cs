@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>Rows that the real node wrote give no finding, and a loss that is planted in them does.</summary>
-public sealed class RealRowsTests
+internal sealed class RealRowsTests
 {
     /// <summary>They hold the route catalog, a transaction that starts at 1, and retried transactions.</summary>
     [Test]

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>Faults planted in the copy of a real node's disk after both rotations (storage cutover 163, raft cutover 280, keys 3 and 4 at 396 and 477). No list of values knows of them.</summary>
 [Category("Slow")]
-public sealed class SpoiledDiskTests
+internal sealed class SpoiledDiskTests
 {
     private const string Item = "!lst|itm|nobody";
     private const string RaftSnapshot = "data/n1/snap/0000000000000002-00000000000001e1.snap";

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>Stops nodes of a correct cluster, whose run heals at 10 s, catches up at 12 s and ends at 80 s.</summary>
-public sealed class StoppedNodeTests
+internal sealed class StoppedNodeTests
 {
     private const double Healed = 10, CaughtUp = 12, End = 80;
     private const ulong Last = ForgedCluster.LastSnapshot, LastRotation = 301;

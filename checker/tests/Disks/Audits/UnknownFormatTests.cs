@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>A format version that the suite does not know is inconclusive, by name, and causes no violation in any checker.</summary>
-public sealed class UnknownFormatTests
+internal sealed class UnknownFormatTests
 {
     private static readonly Dictionary<string, Action<ForgedNode>> Plants = new()
     {

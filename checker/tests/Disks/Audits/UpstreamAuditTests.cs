@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 /// The whole audit on what is left of a real cluster after both rotations: of each node a snapshot with some keys of each phase, of one the
 /// log with some entries of each phase, checksums made anew. Rows and entries are as the cluster wrote them.
 /// </summary>
-public sealed class UpstreamAuditTests
+internal sealed class UpstreamAuditTests
 {
     private static readonly string[] Order =
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 /// The four captures of one node of a real cluster, at four moments of its rollout: log, store and snapshots with fifteen values of each phase and
 /// everything sealed under the same keys, as the cluster wrote them; checksums made anew.
 /// </summary>
-public sealed class UpstreamCapturesTests
+internal sealed class UpstreamCapturesTests
 {
     private const int ValuesOfAPhase = 15;
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>What the search says, word for word: what was found, as what, and where.</summary>
-public sealed class CanaryFindingTests
+internal sealed class CanaryFindingTests
 {
     private const string Store = "data/n1/fsm.db/000004.sst-part";
     private const string Wal = "data/n1/wal/0000000000000000-0000000000000000.wal";

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class CanaryScanCheckerTests
+internal sealed class CanaryScanCheckerTests
 {
     private const string Wal = "data/n1/wal/0000000000000000-0000000000000000.wal";
     private const string Store = "data/n1/fsm.db/store";

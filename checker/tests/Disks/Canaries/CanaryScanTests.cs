@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>Several nodes, captures and files: what is told of which, and in what order.</summary>
-public sealed class CanaryScanTests
+internal sealed class CanaryScanTests
 {
     private static readonly byte[] Other = Scans.Noise(32);
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>Values that differ in a few bytes and share a long part, as values of an application with much boilerplate do.</summary>
-public sealed class CommonPartTests
+internal sealed class CommonPartTests
 {
     private const int Many = 200_000;
 

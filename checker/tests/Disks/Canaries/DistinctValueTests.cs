@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>Values that tell less than a random one: written twice, plain, or the same as something that may be seen.</summary>
-public sealed class DistinctValueTests
+internal sealed class DistinctValueTests
 {
     private const string Store = "data/n1/fsm.db/000004.sst-part";
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();

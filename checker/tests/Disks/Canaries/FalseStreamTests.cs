@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>For 256 ms of wall time the versions in row keys look like headers of zlib streams: none of them is one.</summary>
-public sealed class FalseStreamTests
+internal sealed class FalseStreamTests
 {
     private const int Rows = 20_000;
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class FileSegmentTests
+internal sealed class FileSegmentTests
 {
     private const long Size = 32 << 20;
     private static readonly DiskImage Image = new("n1", "final", []);

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class FirstSightingsTests
+internal sealed class FirstSightingsTests
 {
     [TestCase(0, new int[0])]
     [TestCase(2, new[] { 3, 2 })]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class GuessableKeyTests
+internal sealed class GuessableKeyTests
 {
     private static readonly Dictionary<string, byte[]> Keys = new(StringComparer.Ordinal)
     {

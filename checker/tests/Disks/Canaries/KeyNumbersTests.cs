@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class KeyNumbersTests
+internal sealed class KeyNumbersTests
 {
     [Test]
     public void Eight_bytes_of_a_key_are_found_as_a_number_in_any_layout(

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 /// compressed block the boundaries are those of Snappy, which cuts what it compresses into pieces of 64 KiB.
 /// </summary>
 [Category("Slow")]
-public sealed class LeakMatrixTests
+internal sealed class LeakMatrixTests
 {
     private const int Step = SegmentScanner.BufferSize - SegmentScanner.Overlap;
     private const int SnappyPiece = 1 << 16;

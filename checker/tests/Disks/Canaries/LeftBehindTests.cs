@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class LeftBehindTests
+internal sealed class LeftBehindTests
 {
     private const string Wal = "data/n1/wal/0000000000000000-0000000000000000.wal";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class MarkerSetTests
+internal sealed class MarkerSetTests
 {
     [TestCase(Phase.Phase2, Phase.Phase0, "second")]
     [TestCase(Phase.Phase0, Phase.Phase2, "first")]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>A value of 200 bytes shares a part with another one, which may be on the disks.</summary>
-public sealed class MovedNeedlesTests
+internal sealed class MovedNeedlesTests
 {
     private static readonly byte[] Value = Scans.Noise(200);
 

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>The index against a plain search of every needle at every position.</summary>
 [Category("Slow")]
-public sealed class NeedleOracleTests
+internal sealed class NeedleOracleTests
 {
     private readonly Random _random = new(1789);
 

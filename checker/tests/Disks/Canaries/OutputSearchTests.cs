@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class OutputSearchTests
+internal sealed class OutputSearchTests
 {
     private static readonly byte[] Dump = [.. Enumerable.Repeat(Scans.Late, 20).SelectMany(value => value)];
     private static readonly byte[] Manifest =

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>What could not be looked at is never valid; what stands beside the contents of files is searched.</summary>
-public sealed class PackedFileTests
+internal sealed class PackedFileTests
 {
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();
     private static readonly byte[] Late = "qT5vZ1mW8sRk3LxYb7Nc"u8.ToArray();

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>Values that are not all there: cut off, or cut in two by something that a format puts in between.</summary>
-public sealed class PartialValueTests
+internal sealed class PartialValueTests
 {
     private static readonly int Rounds = Thoroughness.Of(300, quick: 64);
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class PlacementRulesTests
+internal sealed class PlacementRulesTests
 {
     private static readonly string[] UpstreamOrder =
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];

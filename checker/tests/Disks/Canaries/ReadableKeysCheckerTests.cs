@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class ReadableKeysCheckerTests
+internal sealed class ReadableKeysCheckerTests
 {
     private const string Early = "CNRYq7Lw0sXbT4mZ9cKdV2hJ";
     private const string Member = "CNRYa81GfPzR5nWy3uEoB6tS";

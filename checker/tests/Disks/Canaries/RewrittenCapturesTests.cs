@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class RewrittenCapturesTests
+internal sealed class RewrittenCapturesTests
 {
     private static readonly RunRecord Run =
         Scans.Run([Scans.NewDisk(label: "a"), Scans.NewDisk(label: "b"), Scans.NewDisk(label: "c")]) with { PhasesReached = [.. TestRun.Rollout, Phase.Rewritten] };

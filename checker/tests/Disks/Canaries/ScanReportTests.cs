@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class ScanReportTests
+internal sealed class ScanReportTests
 {
     private static readonly Canary[] Values =
         [.. Scans.Noise(32 * 23).Chunk(32).Select((value, at) => Scans.Written(value, $"r{at}"))];

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class SegmentScannerTests
+internal sealed class SegmentScannerTests
 {
     private const int Buffer = SegmentScanner.BufferSize;
     private const int Segment = 32 << 20;

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>What may be visible is no leak of a later value with the same bytes.</summary>
-public sealed class SharedBytesTests
+internal sealed class SharedBytesTests
 {
     private const string Common = "the quick brown fox jumps over the lazy dog, and then it walks home by the river bank";
 

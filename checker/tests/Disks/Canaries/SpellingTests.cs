@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>Texts that people write, in the character encodings that other programs keep them in.</summary>
-public sealed class SpellingTests
+internal sealed class SpellingTests
 {
     private const string German = "Größe 44, Straße des 17. Juni 135, café à Liège";
     private const string Russian = "Иван Петров, улица Ленина, дом 7";

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class StructuredFileTests
+internal sealed class StructuredFileTests
 {
     private const string Snapshot = "data/fsm-snap/0000000000000190.fsm";
     private const string Log = "data/fsm.db/000004.log";

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class TellingValueTests
+internal sealed class TellingValueTests
 {
     [Test]
     public void A_value_is_distinctive_if_its_first_64_bytes_have_an_estimated_32_bits_of_entropy()

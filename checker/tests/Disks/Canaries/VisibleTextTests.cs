@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
-public sealed class VisibleTextTests
+internal sealed class VisibleTextTests
 {
     /// <summary>A user's value may equal a name that Pebble or SQLite writes into its own files.</summary>
     [TestCase("", "SQLite format 3\0|leveldb.BytewiseComparator|fullfilter.rocksdb.BuiltinBloomFilter")]

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Claims;
 
 /// <summary>Anything new is unknown until its line is added, and the line is then checked.</summary>
 [Parallelizable(ParallelScope.Children)]
-public sealed class NewFormatsTests
+internal sealed class NewFormatsTests
 {
     private const ulong Last = ForgedCluster.LastSnapshot;
     private const string Idle = """{ "entry": "0e", "writes": [] }""";

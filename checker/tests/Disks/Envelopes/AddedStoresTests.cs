@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class AddedStoresTests
+internal sealed class AddedStoresTests
 {
     private const ulong Epoch = 1UL << 40;
 

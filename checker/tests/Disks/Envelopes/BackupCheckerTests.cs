@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class BackupCheckerTests
+internal sealed class BackupCheckerTests
 {
     private const string Value = "redis/db_0/strings/k.bin";
 

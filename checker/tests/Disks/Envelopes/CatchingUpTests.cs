@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>A node that was behind gets the keys with a snapshot, and seals with them what the log held before the cutover.</summary>
-public sealed class CatchingUpTests
+internal sealed class CatchingUpTests
 {
     private const string Early = "sealed-too-early";
     private const ulong Behind = 55;

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 /// thing of a leader that knew.
 /// </summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CutOffLeaderTests
+internal sealed class CutOffLeaderTests
 {
     private readonly ForgedCluster _cluster = new();
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class EntryAuditorTests
+internal sealed class EntryAuditorTests
 {
     [Test]
     public void Up_to_the_cutover_itself_unlisted_opcodes_are_named([Range(5, 7)] int opcode) => Assert.That(

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class EnvelopeCheckerPartsTests
+internal sealed class EnvelopeCheckerPartsTests
 {
     [Test]
     public void A_disk_without_rows_or_entries_is_reported()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class EnvelopeCheckerTests
+internal sealed class EnvelopeCheckerTests
 {
     private const ulong Clear = 55;
     private const ulong Sealed = 225;

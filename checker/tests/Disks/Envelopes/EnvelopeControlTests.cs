@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>What the checker counts, and what it says when it saw too little to judge.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class EnvelopeControlTests
+internal sealed class EnvelopeControlTests
 {
     private const string NoRow = "positive control not found: phase 1 was reached, but no encrypted row could be decrypted on any disk";
     private const string NoEntry = "positive control not found: phase 2 was reached, but no encrypted log entry could be decrypted on any disk";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>A variant is part of a signature, which users' known issues name.</summary>
-public sealed class EnvelopeDiagnosisTests
+internal sealed class EnvelopeDiagnosisTests
 {
     private const string Prefix = "010000000001", Header = "020700000000000000", Key = "61fffffffffffffffa";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>What the checker says of each mistake, word for word: whoever reads it has nothing else to go by.</summary>
-public sealed class EnvelopeFindingTests
+internal sealed class EnvelopeFindingTests
 {
     private const string Snapshot = "data/n2/fsm-snap/0000000000000190.fsm";
     private const string Wal = "data/n2/wal/0000000000000000-0000000000000000.wal";

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>The envelope checker names what the evidence kept it from checking, and nothing else.</summary>
-public sealed class EnvelopeGapsTests
+internal sealed class EnvelopeGapsTests
 {
     [TestCase(Phase.Phase0, "envelopes versions")]
     [TestCase(Phase.Phase1, "versions")]

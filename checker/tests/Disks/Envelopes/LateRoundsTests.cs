@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class LateRoundsTests
+internal sealed class LateRoundsTests
 {
     /// <summary>A forged transaction starts one tick before it commits: with a step of 1 it has read the one before.</summary>
     [TestCase(3, 1UL, false, false)]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class LateRowsTests
+internal sealed class LateRowsTests
 {
     [TestCase(9UL, 10UL)]
     [TestCase(10UL, 10UL)]

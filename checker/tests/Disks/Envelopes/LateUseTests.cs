@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>The proofs that a row or an entry was written after a cutover or a rotation.</summary>
-public sealed class LateUseTests
+internal sealed class LateUseTests
 {
     [TestCase(1U, 4.1, ExpectedResult = false)]
     [TestCase(1U, 4.2, ExpectedResult = true)]

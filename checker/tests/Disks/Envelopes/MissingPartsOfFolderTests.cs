@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class MissingPartsOfFolderTests
+internal sealed class MissingPartsOfFolderTests
 {
     [Test]
     public void A_table_that_any_capture_lacks_is_named_and_its_store_is_not_compared()

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>What the checker says a whole data folder lacks, word for word, and where each limit lies.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class MissingPartsTests
+internal sealed class MissingPartsTests
 {
     private const string Wal = "data/n2/wal/0000000000000000-0000000000000000.wal";
     private const string PebbleLog = "data/n2/fsm.db/000004.log";

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>What a later build may have written is inconclusive. What no build writes is a violation.</summary>
-public sealed class NewOrDamagedTests
+internal sealed class NewOrDamagedTests
 {
     private static readonly byte[] Value = "CNRY0123456789abcdefghijklmnopqrstuvwxyz"u8.ToArray();
 

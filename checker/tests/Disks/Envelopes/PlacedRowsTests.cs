@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class PlacedRowsTests
+internal sealed class PlacedRowsTests
 {
     private readonly AuditNotes _notes = new();
 

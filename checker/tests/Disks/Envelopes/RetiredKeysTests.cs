@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class RetiredKeysTests
+internal sealed class RetiredKeysTests
 {
     [TestCase(9, false)]
     [TestCase(10, false)]

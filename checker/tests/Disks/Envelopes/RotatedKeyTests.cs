@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>Keys that are used though a rotation has replaced them (D-56, D-163), and what only looks so. The rotations stand at 300 and 301.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RotatedKeyTests
+internal sealed class RotatedKeyTests
 {
     private const ulong Late = 325;
     private const ulong BeforeCutover = 50;

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class RotationEffectTests
+internal sealed class RotationEffectTests
 {
     [TestCase(257, "n1", 201UL, true)]
     [TestCase(300, "n1", 201UL, true)]

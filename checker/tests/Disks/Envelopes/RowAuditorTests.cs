@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class RowAuditorTests
+internal sealed class RowAuditorTests
 {
     [Test]
     public void Rows_are_counted_by_how_they_are_stored()

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 /// Rows that no entry of a log writes: earlier snapshots of their node, what its store notes between them, or the phase of their value tell when they were written.
 /// </summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RowPlaceTests
+internal sealed class RowPlaceTests
 {
     private const string Late = "the row of !redis|str|late on n2 ";
     private const string PebbleLog = "data/n2/fsm.db/000004.log";

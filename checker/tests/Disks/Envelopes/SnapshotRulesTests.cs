@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-public sealed class SnapshotRulesTests
+internal sealed class SnapshotRulesTests
 {
     [TestCase(199UL, 198UL, null)]
     [TestCase(199UL, 200UL, "has index 199 in its name, but index 200 in its contents")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 /// <summary>The lawful reasons for which a store and its log end at different indexes.</summary>
-public sealed class StoreAndLogEndsTests
+internal sealed class StoreAndLogEndsTests
 {
     [TestCase(10UL, 20UL, false, ExpectedResult = false)]
     [TestCase(10UL, 20UL, true, ExpectedResult = true)]

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Groups;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RaftGroupsTests
+internal sealed class RaftGroupsTests
 {
     private readonly ForgedGroups _cluster = new();
 

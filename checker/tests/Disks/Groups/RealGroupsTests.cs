@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Groups;
 /// Two nodes of a real three-group cluster (elastickv d9a031d) after the storage cutover,
 /// without their older snapshots.
 /// </summary>
-public sealed class RealGroupsTests
+internal sealed class RealGroupsTests
 {
     [Test]
     public void The_real_disks_are_valid()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Keys;
 
-public sealed class DiskKeysTests
+internal sealed class DiskKeysTests
 {
     [TestCase(false, false, false)]
     [TestCase(false, true, true)]

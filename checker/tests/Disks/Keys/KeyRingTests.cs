@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Keys;
 
-public sealed class KeyRingTests
+internal sealed class KeyRingTests
 {
     [TestCase(1U, 10, true)]
     [TestCase(2U, 20_000, true)]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Keys;
 
-public sealed class NodeIdentitiesTests
+internal sealed class NodeIdentitiesTests
 {
     [TestCase("host", "data/n1/group-1/wal/f", false, "n1")]
     [TestCase("host", "group-1/wal/f", false, "group-1")]

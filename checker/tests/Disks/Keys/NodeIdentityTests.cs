@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Keys;
 
 /// <summary>Disks that are not called as their node is.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class NodeIdentityTests
+internal sealed class NodeIdentityTests
 {
     private readonly ForgedCluster _cluster = new();
 

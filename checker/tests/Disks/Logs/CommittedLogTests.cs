@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
 
-public sealed class CommittedLogTests
+internal sealed class CommittedLogTests
 {
     [TestCase(9UL, 2UL, false, false)]
     [TestCase(10UL, 2UL, true, false)]

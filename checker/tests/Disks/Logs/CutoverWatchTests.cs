@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
 
-public sealed class CutoverWatchTests
+internal sealed class CutoverWatchTests
 {
     [Test]
     public void A_cutover_that_the_log_holds_counts_before_it_is_committed() =>

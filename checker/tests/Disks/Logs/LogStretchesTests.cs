@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
 
-public sealed class LogStretchesTests
+internal sealed class LogStretchesTests
 {
     [TestCase(3UL, 8UL, true)]
     [TestCase(2UL, 8UL, false)]

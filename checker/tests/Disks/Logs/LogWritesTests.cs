@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
 
-public sealed class LogWritesTests
+internal sealed class LogWritesTests
 {
     private const ulong Now = 1UL << 50;
 

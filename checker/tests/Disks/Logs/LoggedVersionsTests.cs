@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
 
-public sealed class LoggedVersionsTests
+internal sealed class LoggedVersionsTests
 {
     [TestCase(2UL, 4UL, true)]
     [TestCase(2UL, 2UL, true)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Logs;
 
-public sealed class RotationsTests
+internal sealed class RotationsTests
 {
     [TestCase(10UL, 0UL, null, null)]
     [TestCase(11UL, 10UL, 10UL, null)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class AlphabetsTests
+internal sealed class AlphabetsTests
 {
     [Test]
     public void Plain_text_is_printable_ascii_with_tab_and_line_ends() =>

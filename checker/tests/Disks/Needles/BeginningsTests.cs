@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class BeginningsTests
+internal sealed class BeginningsTests
 {
     [Test]
     public void The_prefix_filter_matches_only_added_prefixes([Values(0, 64, 65_535)] int added)

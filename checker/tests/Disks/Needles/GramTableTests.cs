@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class GramTableTests
+internal sealed class GramTableTests
 {
     private const ulong Hash = 0x0123456789ABCDEF;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class LetterSetTests
+internal sealed class LetterSetTests
 {
     [Test]
     public void A_run_does_not_extend_past_the_end_of_the_span([Values(0, 10, 61, 100)] int before)

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class NeedleChooserTests
+internal sealed class NeedleChooserTests
 {
     /// <summary>Twenty markers that share nothing stand beside those that begin alike.</summary>
     [TestCase(16, 16, 40, 0)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class NeedleIndexTests
+internal sealed class NeedleIndexTests
 {
     private readonly Random _random = new(4711);
 

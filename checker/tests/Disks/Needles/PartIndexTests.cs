@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class PartIndexTests
+internal sealed class PartIndexTests
 {
     private readonly Random _random = new(7);
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class PartSearchTests
+internal sealed class PartSearchTests
 {
     [Test]
     public void Parts_of_wanted_values_that_look_random_are_found([Values] bool isTextWanted)

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class PeakFinderTests
+internal sealed class PeakFinderTests
 {
     private const int Margin = 4;
 

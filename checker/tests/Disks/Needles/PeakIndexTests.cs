@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class PeakIndexTests
+internal sealed class PeakIndexTests
 {
     private readonly Random _random = new(7);
 

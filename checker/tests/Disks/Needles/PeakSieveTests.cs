@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class PeakSieveTests
+internal sealed class PeakSieveTests
 {
     private const int Side = PeakIndex.Side;
 

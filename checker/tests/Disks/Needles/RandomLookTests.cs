@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class RandomLookTests
+internal sealed class RandomLookTests
 {
     [TestCase(12, 0x80, true)]
     [TestCase(11, 0x80, false)]

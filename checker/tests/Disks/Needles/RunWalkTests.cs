@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
 /// <summary>Runs of letters, against a search letter by letter.</summary>
-public sealed class RunWalkTests
+internal sealed class RunWalkTests
 {
     private const string Others = "*~\u0001\u007f\u00a7\u00ff";
 

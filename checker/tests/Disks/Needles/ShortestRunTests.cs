@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class ShortestRunTests
+internal sealed class ShortestRunTests
 {
     [TestCase(0x30, 32, 32)]
     [TestCase(0x63, 32, 35)]

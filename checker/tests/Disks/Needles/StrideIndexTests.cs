@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 
-public sealed class StrideIndexTests
+internal sealed class StrideIndexTests
 {
     [TestCase(16, 9)]
     [TestCase(39, 32)]

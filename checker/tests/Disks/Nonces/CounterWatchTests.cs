@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CounterWatchTests
+internal sealed class CounterWatchTests
 {
     private const int Key = 3;
     private const int Node = 7;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
-public sealed class NonceCheckerLimitsTests
+internal sealed class NonceCheckerLimitsTests
 {
     [Test]
     public void Nonces_beyond_the_limit_give_an_inconclusive_finding()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class NonceCheckerTests
+internal sealed class NonceCheckerTests
 {
     private readonly ForgedCluster _cluster = new();
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 /// <summary>Which entries of a log have a nonce. The raft cutover is entry 200.</summary>
-public sealed class NonceCollectorTests
+internal sealed class NonceCollectorTests
 {
     private const int VersionAt = 9;
     private const int KeyIdEndsAt = 14;

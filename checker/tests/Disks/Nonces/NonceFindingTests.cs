@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 /// <summary>What the checker says of each mistake, word for word, and what it counts.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class NonceFindingTests
+internal sealed class NonceFindingTests
 {
     private const string Snapshot = "data/n2/fsm-snap/0000000000000190.fsm";
     private const string Wal = "data/n1/wal/0000000000000000-0000000000000000.wal";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
-public sealed class NonceLedgerTests
+internal sealed class NonceLedgerTests
 {
     private static readonly DiskImage Image = new("n1", "final", []);
 

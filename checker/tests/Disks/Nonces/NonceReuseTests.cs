@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
-public sealed class NonceReuseTests
+internal sealed class NonceReuseTests
 {
     [Test]
     public void A_backup_may_not_reuse_a_nonce_of_its_cluster() => Check(Sketch.RunOf(

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
-public sealed class NonceUseTests
+internal sealed class NonceUseTests
 {
     [Test]
     public void A_row_is_found_again_by_its_place_and_its_tag()

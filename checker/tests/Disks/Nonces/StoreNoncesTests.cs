@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 /// <summary>A store of Pebble tells in which order it was written, and so must its nonces.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class StoreNoncesTests
+internal sealed class StoreNoncesTests
 {
     private const string File = "data/n2/fsm.db/000004.log";
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
 
-public sealed class EndedKeysTests
+internal sealed class EndedKeysTests
 {
     /// <summary>The sidecar of n1 lists key 1, that of n2 does not.</summary>
     [Test]

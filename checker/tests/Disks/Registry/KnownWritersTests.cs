@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
 
-public sealed class KnownWritersTests
+internal sealed class KnownWritersTests
 {
     [Test]
     public void Registrations_are_collected_from_rows_and_surviving_entries()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
 
-public sealed class RegistrationTimeTests
+internal sealed class RegistrationTimeTests
 {
     [TestCase(5, RunEventKind.NodeStart, "", "n1", true)]
     [TestCase(6, RunEventKind.NodeStart, "", "n1", false)]

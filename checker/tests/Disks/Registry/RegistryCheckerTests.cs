@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RegistryCheckerTests
+internal sealed class RegistryCheckerTests
 {
     private readonly ForgedCluster _cluster = new();
 

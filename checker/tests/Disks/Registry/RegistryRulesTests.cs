@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
 
-public sealed class RegistryRulesTests
+internal sealed class RegistryRulesTests
 {
     private const string Of = "the writer registry of n1";
 

@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 /// <summary>The disk of a real node before its collector ran, which then kept 12 of the 63 versions of k*.</summary>
-public sealed class CollectionCheckerTests
+internal sealed class CollectionCheckerTests
 {
     [Test]
     public void A_run_without_a_collection_is_inconclusive() => Assert.That(

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 /// <summary>A log is written as words: <c>2.5</c> is entry 5 of term 2, <c>2:n1:4</c> a hard state of term 2 with a vote for n1 and commit index 4, <c>?</c> damage.</summary>
-public sealed class ElectionsTests
+internal sealed class ElectionsTests
 {
     private const string Founded = "1.1 1::1 ";
     private const string Silent = Founded + "2::1 2.2";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
-public sealed class LogComparisonTests
+internal sealed class LogComparisonTests
 {
     [TestCase(2UL, 2, 5UL, null)]
     [TestCase(2UL, 3, 5UL, "has different contents on each")]

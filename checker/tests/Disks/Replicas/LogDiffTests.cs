@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class LogDiffTests
+internal sealed class LogDiffTests
 {
     private readonly AuditNotes _notes = new();
     private readonly HashSet<UInt128> _told = [];

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 /// <summary>A node's store holds what its own snapshots hold, also where all nodes are wrong alike and the log does not reach back.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class OwnSnapshotTests
+internal sealed class OwnSnapshotTests
 {
     private const ulong Written = 225;
     private static readonly string Key = ForgedCluster.KeyAt(Written);

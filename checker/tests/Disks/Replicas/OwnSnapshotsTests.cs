@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
-public sealed class OwnSnapshotsTests
+internal sealed class OwnSnapshotsTests
 {
     [Test]
     public void Changed_and_lost_rows_are_reported_and_missing_parts_only_for_complete_folders([Values] bool isWhole)

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 /// <summary>Entry 2 writes a row. n1 still has it, and n2 lacks it at index 6. Entry 5 may be of a new kind.</summary>
-public sealed class RemovedRowsTests
+internal sealed class RemovedRowsTests
 {
     [Test]
     public void A_new_entry_explains_a_missing_row_unless_a_later_replica_has_it(

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 /// <summary>What a node held before a snapshot or a rewrite replaced its rows.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ReplacedStoreTests
+internal sealed class ReplacedStoreTests
 {
     private readonly ForgedCluster _cluster = new();
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ReplicaCheckerTests
+internal sealed class ReplicaCheckerTests
 {
     private readonly ForgedCluster _cluster = new();
 

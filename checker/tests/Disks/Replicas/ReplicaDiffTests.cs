@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ReplicaDiffTests
+internal sealed class ReplicaDiffTests
 {
     private readonly AuditNotes _notes = new();
 

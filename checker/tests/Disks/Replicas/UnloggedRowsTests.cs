@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class UnloggedRowsTests
+internal sealed class UnloggedRowsTests
 {
     private readonly AuditNotes _notes = new();
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
 /// <summary>An early capture shows how the log began, the last one how it ends: what was compacted away in between may have changed the sidecar.</summary>
-public sealed class ExpectedSidecarTests
+internal sealed class ExpectedSidecarTests
 {
     private const ulong EarlyRotation = 110;
 

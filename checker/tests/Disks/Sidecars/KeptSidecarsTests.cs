@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
 /// <summary>The last change of keys, to raft key 4, is at index 301, and the logs end at 329.</summary>
-public sealed class KeptSidecarsTests
+internal sealed class KeptSidecarsTests
 {
     private readonly RunEvent _healed = new(2, RunEventKind.Healed, "", [], null);
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
 /// <summary>The last change of keys is at index 301, and the logs end at 329.</summary>
-public sealed class RebuiltIndexTests
+internal sealed class RebuiltIndexTests
 {
     [TestCase("n1", 320, "n1", false)]
     [TestCase("n2", 320, "n2", false)]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
-public sealed class RebuiltSidecarsTests
+internal sealed class RebuiltSidecarsTests
 {
     [TestCase(2, "n1", 9, false, true)]
     [TestCase(3, "n1", 9, false, false)]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
-public sealed class SidecarAgreementTests
+internal sealed class SidecarAgreementTests
 {
     [Test]
     public void Each_field_that_differs_is_named()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
-public sealed class SidecarCheckerTests
+internal sealed class SidecarCheckerTests
 {
     private const string Path = "encryption/keys.json";
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;

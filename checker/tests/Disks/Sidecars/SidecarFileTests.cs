@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
 /// <summary>Which file is the sidecar, and what is said without one.</summary>
-public sealed class SidecarFileTests
+internal sealed class SidecarFileTests
 {
     [TestCase("backup/2026-01-01/encryption/keys.json")]
     [TestCase("zz/keys.json")]

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
-public sealed class SidecarFindingTests
+internal sealed class SidecarFindingTests
 {
     [Test]
     public void No_sidecar_on_any_disk_is_inconclusive() =>

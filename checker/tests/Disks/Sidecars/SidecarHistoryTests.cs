@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
-public sealed class SidecarHistoryTests
+internal sealed class SidecarHistoryTests
 {
     [Test]
     public void Every_sidecar_regression_is_reported_unless_the_run_explains_it([Values] bool mayEnd, [Values] bool wasRebuilt, [Values] bool wasRewrapped)

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 
 /// <summary>Each text names what is wrong, where it is.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class SidecarTextTests
+internal sealed class SidecarTextTests
 {
     private readonly ForgedCluster _cluster = new();
 

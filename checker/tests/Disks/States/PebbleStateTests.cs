@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.States;
 
-public sealed class PebbleStateTests
+internal sealed class PebbleStateTests
 {
     [Test]
     public void A_deletion_takes_a_row_away()

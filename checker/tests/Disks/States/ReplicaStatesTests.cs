@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.States;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ReplicaStatesTests
+internal sealed class ReplicaStatesTests
 {
     private readonly AuditNotes _notes = new();
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.States;
 
-public sealed class StoreOrderTests
+internal sealed class StoreOrderTests
 {
     [TestCase(0UL, 0UL, 10UL)]
     [TestCase(1UL, 0UL, 20UL)]

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
 /// <summary>What a store of a capture must hold of what clients saw before.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class AnsweredBeforeTests
+internal sealed class AnsweredBeforeTests
 {
     private readonly ForgedCluster _cluster = new();
 

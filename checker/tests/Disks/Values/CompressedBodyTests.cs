@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
-public sealed class CompressedBodyTests
+internal sealed class CompressedBodyTests
 {
     [TestCase(0, "010007", "010007")]
     [TestCase(1, "010007", "07")]

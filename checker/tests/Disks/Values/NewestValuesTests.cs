@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
 /// <summary>The newest version of a key on disk against what clients wrote and read.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class NewestValuesTests
+internal sealed class NewestValuesTests
 {
     private const string Key = "k0220";
     private const string LastKey = "k0329";

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
 /// <summary>Parts in rows of which no real disk is kept, written as each node lays them out.</summary>
-public sealed class PartLedgerTests
+internal sealed class PartLedgerTests
 {
     private static readonly string[] Values =
     [

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ValueFindingTests
+internal sealed class ValueFindingTests
 {
     private readonly AuditNotes _notes = new();
     private readonly HistoryBuilder _history = new HistoryBuilder().Write(OperationValue.Of("a"), 0, 1);

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
 /// <summary>Each acknowledged write has left one version, each failed one none, and nothing stands there twice.</summary>
-public sealed class VersionLedgerTests
+internal sealed class VersionLedgerTests
 {
     private const ulong Written = 225;
 

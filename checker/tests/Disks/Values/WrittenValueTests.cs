@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
-public sealed class WrittenValueTests
+internal sealed class WrittenValueTests
 {
     [TestCase(false, 3L, false, 7L, false, 3L, 7L)]
     [TestCase(false, 3L, false, null, false, 3L, null)]

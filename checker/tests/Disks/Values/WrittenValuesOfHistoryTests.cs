@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
-public sealed class WrittenValuesOfHistoryTests
+internal sealed class WrittenValuesOfHistoryTests
 {
     [TestCase(null, 0L, null)]
     [TestCase(2L, 2L, 3L)]

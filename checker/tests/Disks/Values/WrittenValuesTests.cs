@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
-public class WrittenValuesTests
+internal class WrittenValuesTests
 {
     private static readonly byte[] Canary = [.. Enumerable.Repeat((byte)'c', 47)];
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Walks;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class AuditNotesTests
+internal sealed class AuditNotesTests
 {
     private readonly AuditNotes _notes = new();
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Walks;
 
-public sealed class DiskWalkTests
+internal sealed class DiskWalkTests
 {
     [TestCase(Sketch.Wal, "wal")]
     [TestCase(Sketch.Store, Sketch.Store)]

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Walks;
 
-public sealed class SharedFactsTests
+internal sealed class SharedFactsTests
 {
     private const ulong SealedIndex = 900;
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Walks;
 
-public sealed class UnfinishedWalkTests
+internal sealed class UnfinishedWalkTests
 {
     [Test]
     public void A_walk_is_incomplete_if_any_table_cannot_be_read([Values("000004", "000005", "none")] string failing)

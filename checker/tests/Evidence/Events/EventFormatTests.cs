@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Evidence.Events;
 /// <summary>
 /// Each event with its optional fields and without them, as a timeline stores it and a person reads it.
 /// </summary>
-public sealed class EventFormatTests
+internal sealed class EventFormatTests
 {
     private static readonly PointSite Site = new("kv/fsm.go:Apply:1", "kv/fsm.go", 7);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 namespace Elastickv.Jepsen.Checker.Tests.Evidence.Events;
 
 /// <summary>Old timelines have only the name of a fault, and keep their verdicts by what it did.</summary>
-public sealed class ReleasedFaultsTests
+internal sealed class ReleasedFaultsTests
 {
     private const FaultActions Cuts = FaultActions.Disconnects, Removes = Cuts | FaultActions.SparesOthers;
 

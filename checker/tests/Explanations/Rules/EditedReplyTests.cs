@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Rules;
 
 /// <summary>A run with an edited reply stays valid only if it is listed here, and for the listed reason.</summary>
-public sealed class EditedReplyTests
+internal sealed class EditedReplyTests
 {
     private const string Allowed = "the model allows the reply";
     private const string Corrected = "the model allows the reply once other requests are corrected";

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Rules;
 
 /// <summary>Each rule that reads the Raft log, on its run with padded values.</summary>
-public sealed partial class PaddedRuleTests
+internal sealed partial class PaddedRuleTests
 {
     /// <summary>No valid UTF-8, and with a digit and a zero byte.</summary>
     private const string Padding = "7\0\u00ff\u00c3";

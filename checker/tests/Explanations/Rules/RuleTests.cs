@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Rules;
 
 /// <summary>Every rule that turns an invalid run into a valid one gets the same checks, from both sides.</summary>
-public sealed class RuleTests
+internal sealed class RuleTests
 {
     private static readonly Dictionary<string, Rule> Table =
         LogRules.All.Concat(TimelineRules.All).ToDictionary(rule => rule.Name, StringComparer.Ordinal);

@@ -8,7 +8,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>Which operations and canaries the log corrects, and which it leaves alone.</summary>
-public sealed class CorrectedHistoryTests
+internal sealed class CorrectedHistoryTests
 {
     private const string Queue = "cQ\0\0\0\0\0\0\0\u0001", Visible = $"!sqs|msg|vis|{Queue}1";
     private const string Deleted = $"!sqs|msg|data|{Queue}aWQ", Message = Deleted + "={\"body\":\"Q05SWWE=\"}";

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>One DynamoDB request between two sets of stored items. <c>a1</c> is the item a whose n is 1.</summary>
-public sealed class DynamoStepTests
+internal sealed class DynamoStepTests
 {
     private const string Get = "GetItem {'TableName':'t','Key':{'pk':{'S':'a'}}}";
     private const string Increment = "'TableName':'t','UpdateExpression':'ADD n :v',"

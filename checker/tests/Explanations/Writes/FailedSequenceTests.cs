@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Causes;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>A real CreateTable that stored nothing, as the start of a sequence that fails at a Query.</summary>
-public sealed class FailedSequenceTests
+internal sealed class FailedSequenceTests
 {
     private const string NotFound = "ResourceNotFoundException: table not found";
 

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>A write through n2 begins in term 2, and is stored in term 3 and later.</summary>
-public sealed class ForwardedCopiesTests
+internal sealed class ForwardedCopiesTests
 {
     [TestCase("n2 n1 n2 n2", 4, ExpectedResult = null)]
     [TestCase("n2 n2 n1 n2", 2, ExpectedResult = null)]

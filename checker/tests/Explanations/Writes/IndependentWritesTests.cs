@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Explanations.Writes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class IndependentWritesTests
+internal sealed class IndependentWritesTests
 {
     [Test]
     public void A_later_write_of_a_skipped_key_is_independent_unless_a_chain_of_conflicts_reaches_it()

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>From the bytes of logs and stores to the requests that proofs rest on.</summary>
-public sealed class LogReplayTests
+internal sealed class LogReplayTests
 {
     [TestCase("hole", "")]
     [TestCase("damage", "")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Explanations.Steps;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class LoggedCommitTests
+internal sealed class LoggedCommitTests
 {
     [TestCase("Prepare a=1 b=1, Abort a b, Prepare a=2 b=2, Commit a b", ExpectedResult = false)]
     [TestCase("Prepare a=1 b=1, Abort a, Abort b, Prepare a=2 b=2, Commit a b", ExpectedResult = false)]

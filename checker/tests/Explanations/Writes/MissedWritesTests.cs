@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 /// The cuts are single keys of dense runs of the real elastickv. Their entries on the row <c>!other|</c> stand for the
 /// commits of other keys that were their snapshots.
 /// </summary>
-public sealed class MissedWritesTests
+internal sealed class MissedWritesTests
 {
     private const string One = "\0\0\0\0\0\0\0\u0001";
 

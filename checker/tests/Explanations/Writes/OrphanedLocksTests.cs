@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class OrphanedLocksTests
+internal sealed class OrphanedLocksTests
 {
     private const int Busy = 40;
 

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Causes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class ProvenFailuresTests
+internal sealed class ProvenFailuresTests
 {
     private const string NoBody = "no answer: The response ended prematurely.";
     private const string Name = "bucket\0\u0001--------o1\0\u0001";

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>Cuts of runs in which the real elastickv lost or repeated a write.</summary>
-public sealed class RealWritesTests
+internal sealed class RealWritesTests
 {
     private static readonly Dictionary<string, IssueExplanation> Kinds = new(StringComparer.Ordinal)
     {

@@ -8,7 +8,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>One request between given rows, a minute into a run. Known issues list the names of wrong steps.</summary>
-public sealed class RedisStepTests
+internal sealed class RedisStepTests
 {
     private const long Origin = 1_700_000_000_000;
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class ReplayProofTests
+internal sealed class ReplayProofTests
 {
     [TestCase(5UL, 'b', ExpectedResult = true)]
     [TestCase(5UL, 'x', ExpectedResult = false)]

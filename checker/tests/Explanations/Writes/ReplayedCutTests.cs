@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>What the log of each real cut proves, before any entry is applied.</summary>
-public sealed class ReplayedCutTests
+internal sealed class ReplayedCutTests
 {
     /// <summary>Each request with its index and its first command. The expected ones are model-labelled.</summary>
     [TestCase("torn-read", ExpectedResult = "#4 PEXPIRE")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Explanations.Replay;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class RouteChangesTests
+internal sealed class RouteChangesTests
 {
     /// <summary>n1 leads. Entries 2 and 3 name the first catalog, 4 to 7 the second, and 8 and 9 the third.</summary>
     [TestCase("n2", "45", ExpectedResult = "45")]

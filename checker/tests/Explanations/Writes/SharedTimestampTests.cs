@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>Log entries as elastickv writes them when several requests get one timestamp.</summary>
-public sealed class SharedTimestampTests
+internal sealed class SharedTimestampTests
 {
     [TestCase(1, ExpectedResult = "known")]
     [TestCase(9, ExpectedResult = "new")]

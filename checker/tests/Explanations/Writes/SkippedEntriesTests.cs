@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>Two real disks. n2 started with the entries 15 to 211 unapplied, and lost their writes.</summary>
-public sealed class SkippedEntriesTests
+internal sealed class SkippedEntriesTests
 {
     private const long Minute = 60_000_000_000;
 

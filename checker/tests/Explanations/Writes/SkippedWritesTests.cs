@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class SkippedWritesTests
+internal sealed class SkippedWritesTests
 {
     [Test]
     public void A_skipped_write_does_not_explain_the_loss_of_a_later_write_of_its_key(

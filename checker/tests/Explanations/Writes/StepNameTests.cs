@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Explanations.Writes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class StepNameTests
+internal sealed class StepNameTests
 {
     /// <summary>Users' lists match these names, so they are a stored format.</summary>
     [Test]

@@ -8,7 +8,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>A key that a model rejects is reported by its wrong steps, if the log shows all its writes.</summary>
-public sealed class StepReportTests
+internal sealed class StepReportTests
 {
     private const string Other = "read y [[GET y.z nil]]";
 

@@ -10,7 +10,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>What rows mean, and what a request may show of rows that contradict each other.</summary>
-public sealed class StoredValueTests
+internal sealed class StoredValueTests
 {
     private const string Stream = "\0\0\0\u0001k";
     private const long Date = 1_000_000_000_000;

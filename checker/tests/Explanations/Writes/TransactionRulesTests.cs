@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 /// The rules alone, which decide where no store does. An entry is its phase (Write, Prepare, Commit or Abort), its
 /// start and commit timestamps, and its rows; "?" marks a row that it read, and "*" a deleted prefix.
 /// </summary>
-public sealed class TransactionRulesTests
+internal sealed class TransactionRulesTests
 {
     [TestCase("W 1 2 a; W 2 3 a b", ExpectedResult = "Applied a b")]
     [TestCase("W 1 2 a; W 1 3 a b", ExpectedResult = "Refused")]

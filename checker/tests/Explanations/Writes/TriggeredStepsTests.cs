@@ -9,7 +9,7 @@ using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>What a step may do under a proven trigger, and what it still may not.</summary>
-public sealed class TriggeredStepsTests
+internal sealed class TriggeredStepsTests
 {
     private static readonly MissedWritesExplanation Late = new() { Because = RaceReason.LateCommit };
 

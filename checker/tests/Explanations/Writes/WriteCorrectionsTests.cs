@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 /// The workloads in which no recorded run shows these bugs, with upstream's rows. In each test the first case is what
 /// the bug leaves, and the others have more damage.
 /// </summary>
-public sealed class WriteCorrectionsTests
+internal sealed class WriteCorrectionsTests
 {
     private const string Queue = "cQ\0\0\0\0\0\0\0\u0001";
 

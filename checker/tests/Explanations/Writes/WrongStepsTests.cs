@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
-public sealed class WrongStepsTests
+internal sealed class WrongStepsTests
 {
     private const string Buried = "SET on a set: old rows stay", Invented = "a value appears that no row held";
     private const string Member = "!st|mem|\0\0\0\u0003y.am", Header = "!st|meta|\0\0\0\u0003y.a";

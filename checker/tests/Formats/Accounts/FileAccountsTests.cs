@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Accounts;
 
-public sealed class FileAccountsTests
+internal sealed class FileAccountsTests
 {
     [TestCase("\"note\":{\"version\":1}", false)]
     [TestCase("\"12\":1", false)]

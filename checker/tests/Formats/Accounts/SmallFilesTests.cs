@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Accounts;
 
-public sealed class SmallFilesTests
+internal sealed class SmallFilesTests
 {
     [TestCase("raft-engine", "etcd\n", true, false)]
     [TestCase("raft-engine.tmp", "etcd\n", true, false)]

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class ByteCursorTests
+internal sealed class ByteCursorTests
 {
     [TestCase("00 ff", ExpectedResult = "0, 1 left")]
     [TestCase("7f", ExpectedResult = "127, 0 left")]

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class ByteRangesTests
+internal sealed class ByteRangesTests
 {
     [TestCase(new int[] { }, ExpectedResult = "(0, 10), 0 covered")]
     [TestCase(new[] { 0, 4, 4, 10 }, ExpectedResult = ", 10 covered")]

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class Crc32Tests
+internal sealed class Crc32Tests
 {
     [Test]
     public void Incremental_checksums_match_the_standard_check_value_at_any_split([Values(0, 1, 4, 8)] int at)

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class GzipFileTests
+internal sealed class GzipFileTests
 {
     private const string Broken = "its gzip stream is truncated or damaged: copy it again, or recover what is there with zcat and check that";
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class HugePagesTests
+internal sealed class HugePagesTests
 {
     [Test]
     public void An_array_has_the_length_that_was_asked_for_or_is_refused()

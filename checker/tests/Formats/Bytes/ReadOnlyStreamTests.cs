@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class ReadOnlyStreamTests
+internal sealed class ReadOnlyStreamTests
 {
     [Test]
     public void Wrapper_streams_are_read_only_and_count_their_position()

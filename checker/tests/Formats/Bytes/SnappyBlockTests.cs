@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class SnappyBlockTests
+internal sealed class SnappyBlockTests
 {
     [TestCase("00", "")]
     [TestCase("02 04 6162", "ab")]

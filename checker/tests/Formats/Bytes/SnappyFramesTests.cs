@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class SnappyFramesTests
+internal sealed class SnappyFramesTests
 {
     private const string Plain = "01 060000 00000000 6162";
 

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class SpillStoreTests
+internal sealed class SpillStoreTests
 {
     [Test]
     public void Bytes_are_taken_in_the_order_they_were_added()

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 
-public sealed class WindowStreamTests
+internal sealed class WindowStreamTests
 {
     [TestCase(0, SeekOrigin.Begin, ExpectedResult = "0 cdefg")]
     [TestCase(2, SeekOrigin.Current, ExpectedResult = "3 fg")]

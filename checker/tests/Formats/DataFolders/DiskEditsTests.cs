@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class DiskEditsTests
+internal sealed class DiskEditsTests
 {
     [Test]
     public void An_edited_row_of_a_real_store_passes_its_checksums()

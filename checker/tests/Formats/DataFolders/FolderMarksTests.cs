@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class FolderMarksTests
+internal sealed class FolderMarksTests
 {
     [TestCase("n1/raft-engine", ExpectedResult = "True etcd-raft-peers.bin")]
     [TestCase("n1/etcd-raft-peers.bin", ExpectedResult = "True raft-engine")]

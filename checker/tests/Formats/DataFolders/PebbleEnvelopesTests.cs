@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class PebbleEnvelopesTests
+internal sealed class PebbleEnvelopesTests
 {
     [Test]
     public void A_damaged_tag_passes_the_checksums_of_a_real_log_and_table_and_fails_to_open([Values] bool isTable)

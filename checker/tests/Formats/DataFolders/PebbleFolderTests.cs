@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class PebbleFolderTests
+internal sealed class PebbleFolderTests
 {
     private const string Marks = " marker.format-version.1 marker.manifest.2.MANIFEST-2 marker.manifest.1.MANIFEST-1";
 

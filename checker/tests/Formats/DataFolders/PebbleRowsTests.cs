@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class PebbleRowsTests
+internal sealed class PebbleRowsTests
 {
     [Test]
     public void A_batch_with_a_single_version_gives_its_applied_index()

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class PlacesTests
+internal sealed class PlacesTests
 {
     [TestCase("n1/wal/0000000000000000-00000000000000ab.wal", ExpectedResult = Place.RaftLog)]
     [TestCase("wal/0000000000000000-00000000000000ab.wal (deleted 3)", ExpectedResult = Place.RaftLog)]

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class RaftPeersTests
+internal sealed class RaftPeersTests
 {
     [Test]
     public void A_peer_list_of_any_version_is_intact_only_when_unmodified([Range(1u, 3u)] uint version)

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 
-public sealed class RowSourcesTests
+internal sealed class RowSourcesTests
 {
     [TestCase("1.log", ExpectedResult = true)]
     [TestCase(".log", ExpectedResult = false)]

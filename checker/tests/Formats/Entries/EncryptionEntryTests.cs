@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Entries;
 
-public sealed class EncryptionEntryTests
+internal sealed class EncryptionEntryTests
 {
     private const string Writer = "00000007 0000000000000008 0009";
 

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Entries;
 
-public sealed class WriteRequestTests
+internal sealed class WriteRequestTests
 {
     private const ulong First = 1UL << 40;
     private static readonly byte[] Put = [.. Field(3, First), .. Mutation(0, "k", Utf8("v"))];

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Envelopes;
 
-public sealed class EnvelopeTests
+internal sealed class EnvelopeTests
 {
     [Test]
     public void The_shortest_envelope_holds_nothing()

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
-public sealed class DataExtentsTests
+internal sealed class DataExtentsTests
 {
     private const int Part = 1 << 16;
 

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
-public sealed class DeletedFilesTests
+internal sealed class DeletedFilesTests
 {
     [Test]
     public void An_open_file_is_found_once_it_is_deleted_unless_it_is_shared_memory([Values] bool isShared)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
 /// <summary>A log segment is written at its begin and preallocated behind.</summary>
-public sealed class FileCursorTests
+internal sealed class FileCursorTests
 {
     private const int Length = 1 << 20;
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
 /// <summary>A folder may hold what must not be opened, and what no reading of files shows.</summary>
 [Platform("Linux")]
-public sealed class FolderImageTests
+internal sealed class FolderImageTests
 {
     private string _folder = null!;
 

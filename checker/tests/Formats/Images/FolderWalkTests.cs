@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
-public sealed class FolderWalkTests
+internal sealed class FolderWalkTests
 {
     private string _folder = "";
 

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
-public sealed class RandomAccessFileTests
+internal sealed class RandomAccessFileTests
 {
     [TestCase(0, 3, ExpectedResult = "abc")]
     [TestCase(3, 0, ExpectedResult = "")]

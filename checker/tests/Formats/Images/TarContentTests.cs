@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
-public sealed class TarContentTests
+internal sealed class TarContentTests
 {
     [TestCase("n1/link", "data/a", true)]
     [TestCase("n1/link", "data", true)]

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
 /// <summary>Archives of one folder as GNU tar makes them with <c>-S</c>, in all its forms: sparse files, long names, links; and damaged ones.</summary>
-public sealed class TarFormsTests
+internal sealed class TarFormsTests
 {
     private static readonly string[] Forms = ["gnu", "posix-0.0", "posix-0.1", "posix-1.0"];
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
-public sealed class TarImageTests
+internal sealed class TarImageTests
 {
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 

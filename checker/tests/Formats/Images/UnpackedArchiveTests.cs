@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Images.Tar;
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images;
 
 /// <summary>The text "abc" as the programs xz and zstd compress it.</summary>
-public sealed class UnpackedArchiveTests
+internal sealed class UnpackedArchiveTests
 {
     private static readonly byte[] Xz =
         Convert.FromBase64String("/Td6WFoAAATm1rRGAgAhAQwAAACPmEGcAQACYWJjAAAndicaSgnYLAABGwMLL7kQH7bzfQEAAAAABFla");

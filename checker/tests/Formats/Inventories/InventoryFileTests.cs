@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Promises;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Inventories;
 
-public sealed class InventoryFileTests
+internal sealed class InventoryFileTests
 {
     [TestCase("{'row':'!a|b|'", "not valid JSON")]
     [TestCase("7", "must be an object")]

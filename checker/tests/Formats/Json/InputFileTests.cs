@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class InputFileTests
+internal sealed class InputFileTests
 {
     private string _folder = "";
 

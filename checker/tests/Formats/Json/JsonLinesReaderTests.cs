@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class JsonLinesReaderTests
+internal sealed class JsonLinesReaderTests
 {
     [TestCase("\n1\r\n \t\n 2", ExpectedResult = "1| 2, torn False")]
     [TestCase("1\n{\"a\"", ExpectedResult = "1, torn True")]

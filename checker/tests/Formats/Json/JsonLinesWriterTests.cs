@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class JsonLinesWriterTests
+internal sealed class JsonLinesWriterTests
 {
     [Test]
     public void Each_call_is_flushed_and_the_file_is_closed_at_the_end()

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class JsonTextTests
+internal sealed class JsonTextTests
 {
     [TestCase("{", ExpectedResult = true)]
     [TestCase("{\"a\":{}", ExpectedResult = true)]

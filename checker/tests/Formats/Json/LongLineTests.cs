@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class LongLineTests
+internal sealed class LongLineTests
 {
     [Test]
     public void A_line_without_end_is_refused_within_about_the_line_limit_of_memory()

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class TokenTests
+internal sealed class TokenTests
 {
     [TestCase("0,", ExpectedResult = "0 to 2")]
     [TestCase("19]", ExpectedResult = "19 to 3")]

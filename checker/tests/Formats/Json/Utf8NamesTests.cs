@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Json;
 
-public sealed class Utf8NamesTests
+internal sealed class Utf8NamesTests
 {
     [Test]
     public void Each_name_of_up_to_256_bytes_is_kept_once()

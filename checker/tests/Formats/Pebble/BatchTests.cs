@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class BatchTests
+internal sealed class BatchTests
 {
     [TestCase("", ExpectedResult = "True ")]
     [TestCase("01 016b 0176  03 0178  00 016c", ExpectedResult = "True 5:Set:k=v 6:Delete:l=")]

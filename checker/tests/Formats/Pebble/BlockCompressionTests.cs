@@ -4,7 +4,7 @@ using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class BlockCompressionTests
+internal sealed class BlockCompressionTests
 {
     [TestCase(0, 1)]
     [TestCase(1, 0)]

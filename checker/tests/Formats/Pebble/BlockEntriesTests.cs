@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class BlockEntriesTests
+internal sealed class BlockEntriesTests
 {
     [TestCase("00000000", ExpectedResult = "True ")]
     [TestCase("000201 6162 31  020101 63 32  010100 7a  00000000 01000000", ExpectedResult = "True ab=1 abc=2 az=")]

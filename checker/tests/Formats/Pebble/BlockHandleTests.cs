@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class BlockHandleTests
+internal sealed class BlockHandleTests
 {
     [TestCase("02 03", ExpectedResult = 10L)]
     [TestCase("ffffffffffffffff1f ffffffffffffffff1f", ExpectedResult = (1L << 62) + 3)]

@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class BlockWalkTests
+internal sealed class BlockWalkTests
 {
     private static readonly byte[] Block = ForgedBlocks.WithTrailer(Hex("02 04 6162"), 1);
 

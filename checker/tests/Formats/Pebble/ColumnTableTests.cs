@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class ColumnTableTests
+internal sealed class ColumnTableTests
 {
     [Test]
     public void Rows_are_read_from_columns([Range(5, 7)] byte format)

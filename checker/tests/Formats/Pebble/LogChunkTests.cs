@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class LogChunkTests
+internal sealed class LogChunkTests
 {
     [TestCase(1, ExpectedResult = "Full of , 7")]
     [TestCase(4, ExpectedResult = "Last of , 7")]

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class LogRestTests
+internal sealed class LogRestTests
 {
     private const int Block = 32 << 10;
     private const string NoEnd = "(0, 1); (12, the data here is neither a log record nor an end-of-log marker)";

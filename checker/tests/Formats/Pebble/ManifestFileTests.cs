@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class ManifestFileTests
+internal sealed class ManifestFileTests
 {
     private const string Table = "67 00 07 09 0161 017a 01 02 ";
 

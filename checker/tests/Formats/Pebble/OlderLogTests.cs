@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class OlderLogTests
+internal sealed class OlderLogTests
 {
     [TestCase(32_760, ExpectedResult = "(32768, 32778) (32778, 32785)")]
     [TestCase(32_770, ExpectedResult = "(32770, 32778) (32778, 32785)")]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
 /// <summary>A file that held log 2 and now holds log 7.</summary>
-public sealed class RecycledLogTests
+internal sealed class RecycledLogTests
 {
     private static readonly byte[] Older = [.. new ForgedPebbleLog(2).Batch(1, ([1], RawBytes.Noise(70_000))).ToArray(), .. EndMark(2)];
 

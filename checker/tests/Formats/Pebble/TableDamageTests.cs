@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class TableDamageTests
+internal sealed class TableDamageTests
 {
     private const string Set = "\u0001\u0007\0\0\0\0\0\0";
     private const string IndexType = "rocksdb.block.based.table.index.type";

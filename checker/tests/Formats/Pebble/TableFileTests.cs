@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
 /// <summary>The table that a real cluster's Pebble wrote: format 16, Snappy, an index of two levels.</summary>
-public sealed class TableFileTests
+internal sealed class TableFileTests
 {
     private const string Path = "data/n1/fsm.db/000033.sst";
     private static readonly byte[] Bytes = Upstream.Read("tables.sst.gz");

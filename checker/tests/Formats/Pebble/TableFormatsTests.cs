@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
 /// <summary>What the table of the real cluster does not show: values apart from their keys, hidden rows, and what must be named instead of passed over.</summary>
-public sealed class TableFormatsTests
+internal sealed class TableFormatsTests
 {
     private const byte ObsoleteSet = 0x41;
 

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
-public sealed class ValueBlocksTests
+internal sealed class ValueBlocksTests
 {
     private const string Two = "00 0a00 04  01 0201 04";
 

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
 
-public sealed class RegistryRowTests
+internal sealed class RegistryRowTests
 {
     [Test]
     public void A_registry_row_parses_only_with_the_exact_key_and_value_layout()

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
 
-public sealed class StoreMetaTests
+internal sealed class StoreMetaTests
 {
     [Test]
     public void Known_metadata_rows_must_be_eight_bytes([Values("applied_index", "last_commit_ts", "min_retained_ts", "pending_min_retained_ts", "encryption_applied_index")] string name)

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
 
-public sealed class StoredRowTests
+internal sealed class StoredRowTests
 {
     [TestCase("12345678", 9, ExpectedResult = RowKind.Version)]
     [TestCase("1234567", 9, ExpectedResult = RowKind.Unknown)]

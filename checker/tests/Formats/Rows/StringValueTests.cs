@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
 
-public sealed class StringValueTests
+internal sealed class StringValueTests
 {
     [TestCase("ff0100", ExpectedResult = "")]
     [TestCase("ff0102 61", ExpectedResult = "a")]

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sidecars;
 
-public sealed class SidecarFileTests
+internal sealed class SidecarFileTests
 {
     [TestCase("keys.json,encryption/keys.json,old/encryption/keys.json", null, ExpectedResult = "encryption/keys.json")]
     [TestCase("a/keys.json,a/b/encryption/keys.json", null, ExpectedResult = "a/b/encryption/keys.json")]

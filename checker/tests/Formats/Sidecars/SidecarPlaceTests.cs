@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sidecars;
 
-public sealed class SidecarPlaceTests
+internal sealed class SidecarPlaceTests
 {
     [TestCase("a", ExpectedResult = 1L)]
     [TestCase("b", ExpectedResult = 13L)]

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sidecars;
 
-public sealed class SidecarReaderTests
+internal sealed class SidecarReaderTests
 {
     private static readonly string Key = $$"""{"purpose":"storage","wrapped":"{{new string('A', 80)}}","local_epoch":6}""";
     private static readonly string Json = $$"""

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Snapshots;
 
-public sealed class SnapshotFileTests
+internal sealed class SnapshotFileTests
 {
     private static readonly ForgedRow[] Rows = [Sealer.Clear("a", 1, [1, 2]), Sealer.Clear("b", 2, []), Sealer.Tombstone("c", 3)];
 

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Snapshots;
 
-public sealed class SnapshotPartTests
+internal sealed class SnapshotPartTests
 {
     private const string Zero = "0000000000000000";
     private const string One = "0100000000000000";

@@ -6,7 +6,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Snapshots;
 
-public sealed class SnapshotTokenTests
+internal sealed class SnapshotTokenTests
 {
     private static readonly byte[] Content = [.. "EKVT\u0001"u8, .. Big(5UL), .. Big(6u)];
 

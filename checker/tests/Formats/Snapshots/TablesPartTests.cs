@@ -6,7 +6,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Snapshots;
 
-public sealed class TablesPartTests
+internal sealed class TablesPartTests
 {
     private static readonly byte[] Table = ForgedTable.Of([Sealer.Clear("k", 1, [])]);
 

@@ -6,7 +6,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sqlite;
 
-public sealed class SqlitePagesTests
+internal sealed class SqlitePagesTests
 {
     [TestCase(1, 65_536)]
     [TestCase(512, 512)]

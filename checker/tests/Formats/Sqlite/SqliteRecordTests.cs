@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sqlite;
 
-public sealed class SqliteRecordTests
+internal sealed class SqliteRecordTests
 {
     [TestCase("7f 01", ExpectedResult = "7f, 1 left")]
     [TestCase("81 80 00", ExpectedResult = "4000, 0 left")]

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Sqlite;
 /// </summary>
 [TestFixture("keyed.db")]
 [TestFixture("rowid.db")]
-public sealed class SqliteStoreTests(string name)
+internal sealed class SqliteStoreTests(string name)
 {
     private readonly byte[] _database = Read(name);
     private readonly byte[] _wal = Read(name + "-wal");

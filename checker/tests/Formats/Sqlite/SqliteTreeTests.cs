@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sqlite;
 
-public sealed class SqliteTreeTests
+internal sealed class SqliteTreeTests
 {
     /// <summary>SQLite file format §1.6 for 512 bytes: at most 477 of a table and 102 of an index, at least 39.</summary>
     [TestCase(13, 477, 477)]

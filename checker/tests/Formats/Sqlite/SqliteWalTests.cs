@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Sqlite;
 
-public sealed class SqliteWalTests
+internal sealed class SqliteWalTests
 {
     [Test]
     public void The_newest_committed_copy_counts_as_far_as_salts_and_checksums_are_right([Values] bool bigEndian)

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
 
-public sealed class LogTermsTests
+internal sealed class LogTermsTests
 {
     [TestCase("11 21 32", ExpectedResult = "(1, 2, 1) (3, 3, 2); -112-")]
     [TestCase("11 31", ExpectedResult = "(1, 1, 1) (3, 3, 1); -1-1-")]

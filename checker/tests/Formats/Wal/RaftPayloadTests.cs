@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
 
-public sealed class RaftPayloadTests
+internal sealed class RaftPayloadTests
 {
     [TestCase("01 0000000000000005 61", ExpectedResult = "1 5 a")]
     [TestCase("03 0000000000000005", ExpectedResult = "3 5 ")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
 
-public sealed class WalLogTests
+internal sealed class WalLogTests
 {
     [Test]
     public void Segments_are_read_in_order_and_the_preallocated_next_one_is_not()

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
 
-public sealed class WalRecordTests
+internal sealed class WalRecordTests
 {
     [TestCase(2u, "0802 1001 1801", ExpectedResult = "")]
     [TestCase(2u, "0803 1001 1801", ExpectedResult = "a record holds no entry")]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
 
-public sealed class WalSegmentTests
+internal sealed class WalSegmentTests
 {
     [Test]
     public void The_beginning_of_an_upstream_log_is_read_up_to_where_the_excerpt_cuts_it()

@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Wal;
 
-public sealed class WalStopTests
+internal sealed class WalStopTests
 {
     [TestCase("", ExpectedResult = "EndOfFile: the file ends after a whole record")]
     [TestCase("01", ExpectedResult = "TornTail: the file ends inside a length field")]

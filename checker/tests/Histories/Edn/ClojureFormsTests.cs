@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 
-public sealed class ClojureFormsTests
+internal sealed class ClojureFormsTests
 {
     private static readonly string[] Forms =
     [

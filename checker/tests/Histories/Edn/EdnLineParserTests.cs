@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 
-public sealed class EdnLineParserTests
+internal sealed class EdnLineParserTests
 {
     private static readonly Operation Least = new() { Index = Operation.Unnumbered, Time = 0, Process = Operation.NoProcess, Type = OperationType.Ok, Function = "read" };
 

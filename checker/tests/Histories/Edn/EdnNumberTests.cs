@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 
-public sealed class EdnNumberTests
+internal sealed class EdnNumberTests
 {
     [TestCase("0", 0)]
     [TestCase("9", 9)]

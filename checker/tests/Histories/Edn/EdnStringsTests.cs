@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 
-public sealed class EdnStringsTests
+internal sealed class EdnStringsTests
 {
     [TestCase("plain", "plain")]
     [TestCase("""\n\t\r\b\f\"\\\/""", "\n\t\r\b\f\"\\/")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 
-public sealed class EdnTextTests
+internal sealed class EdnTextTests
 {
     [TestCase(" ,\t\r\n\f1", "1")]
     [TestCase("; one\n;two\n3 ; last", "3")]

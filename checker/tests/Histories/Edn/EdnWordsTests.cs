@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 
-public sealed class EdnWordsTests
+internal sealed class EdnWordsTests
 {
     [Test]
     public void Repeated_words_share_one_instance()

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 
-public sealed class FormLinesTests
+internal sealed class FormLinesTests
 {
     [TestCase("[{a}, \t{b {c}}]\r\n", "{a}\n{b {c}}\n")]
     [TestCase("({a})[{b}]", "{a}\n{b}")]

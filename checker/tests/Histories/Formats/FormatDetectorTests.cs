@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 
-public sealed class FormatDetectorTests
+internal sealed class FormatDetectorTests
 {
     [TestCase("", HistoryFormat.JsonLines)]
     [TestCase("nonsense", HistoryFormat.JsonLines)]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 
-public sealed class HistoryInputTests
+internal sealed class HistoryInputTests
 {
     [TestCase("""{"index":0,"process":1,"type":"invoke","f":"read"}""", HistoryFormat.JsonLines)]
     [TestCase(""" [{"process":1,"type":"invoke","f":"read"},""", HistoryFormat.JsonLines)]

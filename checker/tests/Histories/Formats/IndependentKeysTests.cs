@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 
-public sealed class IndependentKeysTests
+internal sealed class IndependentKeysTests
 {
     [Test]
     public void A_later_read_decides_whether_the_pair_in_a_command_contains_a_key([Values("write", "cas", "add", "remove", "enqueue", "put", "append")] string function)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 
-public sealed class JepsenLogParserTests
+internal sealed class JepsenLogParserTests
 {
     [TestCase("0 :invoke :read", "0 Invoke read nil")]
     [TestCase("INFO - 12 \t:ok\t:read\t3", "12 Ok read 3")]

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 
-public sealed class LineIntakeTests
+internal sealed class LineIntakeTests
 {
     private const string Line = """{"type":"ok","f":"read"}""" + "\n";
 

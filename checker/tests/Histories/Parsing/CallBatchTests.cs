@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 
-public sealed class CallBatchTests
+internal sealed class CallBatchTests
 {
     [Test]
     public void Events_are_delivered_once_and_keep_an_explicit_index()

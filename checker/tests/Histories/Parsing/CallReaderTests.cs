@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 
-public sealed class CallReaderTests
+internal sealed class CallReaderTests
 {
     private static readonly int MutatedTexts = Thoroughness.Of(20_000, quick: 5_000);
 

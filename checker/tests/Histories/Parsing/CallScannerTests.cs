@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 
-public sealed class CallScannerTests
+internal sealed class CallScannerTests
 {
     [TestCase("""{"process":0,"f":"read"}""")]
     [TestCase("""{"process":0,"type":,"f":"read"}""")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 
-public sealed class LastListsTests
+internal sealed class LastListsTests
 {
     [TestCase(1, "x[1,2,3,4,5]}", "[1 2 3 4 5]", 12)]
     [TestCase(2, "x[6,7]}", "[6 7]", 6)]

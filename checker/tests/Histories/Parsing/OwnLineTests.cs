@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 
 /// <summary>The lines that the suite writes are understood by the quick readers, or a long history takes many times as long to read.</summary>
-public sealed class OwnLineTests
+internal sealed class OwnLineTests
 {
     private static readonly Operation[] Operations =
     [

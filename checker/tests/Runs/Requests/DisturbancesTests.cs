@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Runs.Requests;
 /// <summary>
 /// n1 leads at first. Peers redial within three quarters of an absence, and an election may take 10 s.
 /// </summary>
-public sealed class DisturbancesTests
+internal sealed class DisturbancesTests
 {
     [TestCase("kill n3 10 14", "kill n3 10-17")]
     [TestCase("kill n3 10 14; read n3 14", "kill n3 10-14")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Runs.Requests;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs.Requests;
 
-public sealed class LawfulErrorsTests
+internal sealed class LawfulErrorsTests
 {
     private static readonly RunRecord Run = new() { History = new([]) };
 

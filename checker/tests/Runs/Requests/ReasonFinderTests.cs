@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Runs.Requests;
 namespace Elastickv.Jepsen.Checker.Tests.Runs.Requests;
 
 /// <summary>n1 leads, and a write through n2 fails between 20 and 21 s.</summary>
-public sealed class ReasonFinderTests
+internal sealed class ReasonFinderTests
 {
     private const string Busy = "BUSY server overloaded", Conflict = "write conflict", Full = "no space left on device";
 

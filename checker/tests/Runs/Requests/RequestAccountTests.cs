@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Runs.Requests;
 /// <summary>
 /// In these runs a step lasts from 5 to 6 s, follower n3 is down from 10 to 20 s, and n1 is paused at 30 s.
 /// </summary>
-public sealed class RequestAccountTests
+internal sealed class RequestAccountTests
 {
     private const string TimedOut = "no answer: timeout", NoLeader = "NOTLEADER leader not found";
     private const string Conflict = "key: k: write conflict", Cutover = "raft engine: envelope cutover in progress";

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Cli.Terminal;
 /// <summary>
 /// The exception for invalid user input (exit code 254). Its message is one line with the cause and remedy.
 /// </summary>
-public sealed class BadInputException : Exception
+internal sealed class BadInputException : Exception
 {
     public BadInputException()
     {

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Terminal;
 
 /// <summary>The process exit codes, as in Jepsen.</summary>
-public static class ExitCode
+internal static class ExitCode
 {
     public const int Valid = 0;
     public const int Invalid = 1;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 
-public sealed class DefaultJobsTests
+internal sealed class DefaultJobsTests
 {
     [TestCase("gate", "1/1", 1, ExpectedResult = 1)]
     [TestCase("gate", "2/4", 2, ExpectedResult = 3)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 
-public sealed class NightlyStallTests
+internal sealed class NightlyStallTests
 {
     private static readonly MachineAbilities Able = MachineAbilities.OfProcesses with { PowerObstacle = null };
     private static readonly string[] Stalls = ["stall-disk", "stall-group"];

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Cli.Tests.CodeCoverage;
 
-public sealed class GoCountersTests
+internal sealed class GoCountersTests
 {
     [Test]
     public void Counters_of_two_builds_are_refused_in_one_folder_or_two([Values("a", "b")] string second)

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 /// <summary>Stored runs of the real elastickv, whole and damaged, with the shipped known issues accepted.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class AcceptKnownTests : IDisposable
+internal sealed class AcceptKnownTests : IDisposable
 {
     private readonly string _run = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

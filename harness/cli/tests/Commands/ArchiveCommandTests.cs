@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Runs on their way from a store to an archive, and what <c>trends</c> makes of them.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ArchiveCommandTests : IDisposable
+internal sealed class ArchiveCommandTests : IDisposable
 {
     private const string Away = "postgres://ann:secret@127.0.0.1:1/runs";
 

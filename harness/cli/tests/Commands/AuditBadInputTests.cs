@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
-public sealed class AuditBadInputTests : AuditFixture
+internal sealed class AuditBadInputTests : AuditFixture
 {
     [Test]
     public async Task A_path_given_twice_is_bad_input()

@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>The command on excerpts of the disks of a real cluster, as an operator would call it.</summary>
-public sealed class AuditCommandTests : AuditFixture
+internal sealed class AuditCommandTests : AuditFixture
 {
     [Test]
     public async Task One_disk_and_the_KEK_are_enough_for_a_verdict()

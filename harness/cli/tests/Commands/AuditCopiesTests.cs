@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 /// <summary>Backups and damaged disks that elastickv d9a031d and its tools wrote.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class AuditCopiesTests : IDisposable
+internal sealed class AuditCopiesTests : IDisposable
 {
     private readonly TestFolder _folder = new();
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>A folder with excerpts of the disks of a real cluster, and that cluster's KEK.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public abstract class AuditFixture
+internal abstract class AuditFixture
 {
     private protected string Folder { get; } = Directory.CreateTempSubdirectory("jepsen-audit-").FullName;
 

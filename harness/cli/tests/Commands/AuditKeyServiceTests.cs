@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 /// <summary>A real disk whose keys are wrapped again by Vault. The command reads the process's variables.</summary>
 [NonParallelizable]
 [Category("Slow")]
-public sealed class AuditKeyServiceTests
+internal sealed class AuditKeyServiceTests
 {
     [Test]
     public async Task Keys_are_unwrapped_through_the_service_and_a_wrong_token_is_bad_input()

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [Category("Slow")]
-public sealed class AwkwardMachineTests
+internal sealed class AwkwardMachineTests
 {
     [Test]
     public async Task The_callers_proxy_folders_umask_and_soft_limits_change_nothing()

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class CampaignCommandTests : IDisposable
+internal sealed class CampaignCommandTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

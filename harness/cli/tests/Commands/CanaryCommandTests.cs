@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CanaryCommandTests : IDisposable
+internal sealed class CanaryCommandTests : IDisposable
 {
     private const ulong Seed = 5;
     private readonly string _plan = Path.GetTempFileName();

@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Recorded histories whose verdict hangs on the clocks of nodes, judged alone as in their run.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CheckByClocksTests : IDisposable
+internal sealed class CheckByClocksTests : IDisposable
 {
     /// <summary>Written for a second, and served nine seconds later.</summary>
     private const string Expired = """

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CheckCommandTests : IDisposable
+internal sealed class CheckCommandTests : IDisposable
 {
     private const string Fresh = """
         {"process":0,"type":"invoke","f":"write","key":"x","value":1}

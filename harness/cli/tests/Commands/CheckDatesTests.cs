@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CheckDatesTests : IDisposable
+internal sealed class CheckDatesTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Histories that list one client after the other: a write from 10 to 20, and a read that misses it.</summary>
-public sealed class CheckEventOrderTests
+internal sealed class CheckEventOrderTests
 {
     [Test]
     public async Task Orders_with_different_verdicts_are_unknown_until_one_is_chosen(

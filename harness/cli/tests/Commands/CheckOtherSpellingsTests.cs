@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary><c>check</c> on histories that other programs wrote.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CheckOtherSpellingsTests : IDisposable
+internal sealed class CheckOtherSpellingsTests : IDisposable
 {
     private const string Stale = """
         {"process":0,"type":"invoke","f":"write","key":"x","value":1}

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 /// <summary>The options for Raft groups, upgrades and key services.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed partial class ClusterShapeTests : IDisposable
+internal sealed partial class ClusterShapeTests : IDisposable
 {
     private readonly TestFolder _folder = new();
 

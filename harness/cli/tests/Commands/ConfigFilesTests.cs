@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>What scenario files, campaign files and lists of known issues have in common.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ConfigFilesTests : IDisposable
+internal sealed class ConfigFilesTests : IDisposable
 {
     private const string Settings = "scenario rollout-quiet --dry-run --driver process --settings-file";
     private const string Known = "judge run --known-issues";

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Stored runs that cannot be judged: nothing is written into their folders.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class JudgeCommandTests : IDisposable
+internal sealed class JudgeCommandTests : IDisposable
 {
     private readonly RunFolder _run = new(Directory.CreateTempSubdirectory("jepsen-cli-").FullName);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
-public sealed class KeptVerdictTests
+internal sealed class KeptVerdictTests
 {
     [TestCase("U-01", ExpectedResult = Verdict.Valid)]
     [TestCase("U-30", ExpectedResult = Verdict.Invalid)]

@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Workloads.Lives;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class KnownIssueCommandTests : IDisposable
+internal sealed class KnownIssueCommandTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>The one rollout of the quick tier.</summary>
-public sealed class LiveRolloutTests
+internal sealed class LiveRolloutTests
 {
     [Test]
     public async Task A_short_rollout_of_the_reference_node_is_valid()

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
-public sealed class MisspeltNameTests
+internal sealed class MisspeltNameTests
 {
     [TestCase("scenario stale-leadr", "did you mean stale-leader?")]
     [TestCase("scenario Stale_Leader", "did you mean stale-leader?")]

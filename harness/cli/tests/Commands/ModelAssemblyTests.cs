@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Models of the user's own, with the template as one.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ModelAssemblyTests : IDisposable
+internal sealed class ModelAssemblyTests : IDisposable
 {
     private static readonly string Template = typeof(TicketModel.Tickets).Assembly.Location;
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class PruneCommandTests : IDisposable
+internal sealed class PruneCommandTests : IDisposable
 {
     private readonly string _store = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

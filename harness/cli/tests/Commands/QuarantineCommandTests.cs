@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class QuarantineCommandTests : IDisposable
+internal sealed class QuarantineCommandTests : IDisposable
 {
     private readonly string _run = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

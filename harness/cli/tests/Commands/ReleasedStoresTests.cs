@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 /// <summary>Stores that released versions of the suite wrote.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Recorded")]
-public sealed class ReleasedStoresTests : IDisposable
+internal sealed class ReleasedStoresTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>A stored valid run, in which one read gets an error that no list has.</summary>
 [Category("Slow")]
-public sealed class RewordedErrorTests : IDisposable
+internal sealed class RewordedErrorTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Generation;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RolloutCommandTests : IDisposable
+internal sealed class RolloutCommandTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ScenarioCommandTests : IDisposable
+internal sealed class ScenarioCommandTests : IDisposable
 {
     private readonly RunFolder _run = new(Directory.CreateTempSubdirectory("jepsen-cli-").FullName);
 

@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ShrinkCommandTests : IDisposable
+internal sealed class ShrinkCommandTests : IDisposable
 {
     private readonly RunFolder _run = new(Directory.CreateTempSubdirectory("jepsen-cli-").FullName);
 

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Tests.Defects;
 
-public sealed class NodeDefectsTests
+internal sealed class NodeDefectsTests
 {
     /// <summary>Node and suite share no code: a name that one of them changes would leave a defect that nothing looks for.</summary>
     [Test]

@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Faults;
 /// <summary>What it takes to add a fault: one file, <see cref="Hiccup"/>, and one line in the catalogue.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class NewFaultTests : IDisposable
+internal sealed class NewFaultTests : IDisposable
 {
     private static readonly ImmutableArray<Fault> Catalogue = [.. FaultCatalogue.All, new Hiccup()];
 

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Kills;
 /// <summary>A campaign of two short scenarios on real nodes, killed in the midst of the second.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class KilledCampaignTests : IDisposable
+internal sealed class KilledCampaignTests : IDisposable
 {
     private readonly string _store = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Kills;
 /// </summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class KilledShrinkTests : IDisposable
+internal sealed class KilledShrinkTests : IDisposable
 {
     private readonly string _store = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

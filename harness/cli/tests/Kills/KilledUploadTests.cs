@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Kills;
 /// <summary>Stored runs on their way to an archive, and what of them is there if either side is killed in the midst of it.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
-public sealed class KilledUploadTests : IDisposable
+internal sealed class KilledUploadTests : IDisposable
 {
     private const int Runs = 3;
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Cli.Tests.Repository;
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CataloguePagesTests : IDisposable
+internal sealed class CataloguePagesTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-docs-").FullName;
 

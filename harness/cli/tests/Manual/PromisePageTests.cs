@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
-public sealed class PromisePageTests
+internal sealed class PromisePageTests
 {
     [Test]
     public async Task The_table_in_the_manual_is_up_to_date()

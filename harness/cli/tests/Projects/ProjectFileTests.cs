@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Projects;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ProjectFileTests : IDisposable
+internal sealed class ProjectFileTests : IDisposable
 {
     private const string Whole = """
         {"node-binary": "bin/node", "admin-binary": "admin", "known-issues": ["elastickv", "my list.json"],

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Recordings;
 /// <summary>The known bugs in a real dense run must not hide other bugs.</summary>
 [Category("Recorded")]
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CorruptedRunTests : IDisposable
+internal sealed class CorruptedRunTests : IDisposable
 {
     private readonly string _run = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

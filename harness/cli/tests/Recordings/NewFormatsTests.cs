@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Recordings;
 
 /// <summary>Real runs with something that the suite does not know.</summary>
 [Category("Recorded")]
-public sealed class NewFormatsTests
+internal sealed class NewFormatsTests
 {
     private string _folder = "";
 

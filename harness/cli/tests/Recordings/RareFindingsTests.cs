@@ -19,7 +19,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Recordings;
 [Category("Recorded")]
 [Parallelizable(ParallelScope.Self)]
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-public sealed class RareFindingsTests : IDisposable
+internal sealed class RareFindingsTests : IDisposable
 {
     private readonly TestFolder _folder = new();
     private RunVerdict _clean, _wrong;

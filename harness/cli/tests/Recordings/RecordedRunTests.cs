@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Recordings;
 /// <c>fixed</c> are of a build without that bug. <c>make snapshots</c> writes the snapshots again.
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
-public sealed class RecordedRunTests
+internal sealed class RecordedRunTests
 {
     internal static readonly string Folder = Path.Combine(Checkout.Root, "harness/cli/tests/Recordings/runs");
 

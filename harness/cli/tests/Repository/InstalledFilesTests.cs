@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Repository;
 
 /// <summary>What the suite puts on a user's machine.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class InstalledFilesTests : IDisposable
+internal sealed class InstalledFilesTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

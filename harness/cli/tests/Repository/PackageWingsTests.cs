@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Elastickv.Jepsen.Cli.Tests.Repository;
 
 /// <summary>A package that does one job is known where that job is done, and nowhere else: so it can be replaced there.</summary>
-public sealed class PackageWingsTests
+internal sealed class PackageWingsTests
 {
     private static readonly string[] Containers = ["harness/src/Clusters/Engine/", "harness/src/Clusters/Containers/", "docker/testcontainers/src/"];
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Repository;
 /// <summary>
 /// n3 is cut off from 10 to 20 s, and n1 leads from 12 s. A key gets the values 1 and 2 before that, and 3 meanwhile.
 /// </summary>
-public sealed class ShippedStaleReadsTests
+internal sealed class ShippedStaleReadsTests
 {
     private const long Second = 1_000_000_000;
 

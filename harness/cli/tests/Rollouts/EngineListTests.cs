@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 
-public sealed class EngineListTests
+internal sealed class EngineListTests
 {
     [Test]
     public void Each_node_has_its_engine() =>

@@ -14,7 +14,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ReplayTests : IDisposable
+internal sealed class ReplayTests : IDisposable
 {
     private readonly RunFolder _run = new(Directory.CreateTempSubdirectory("jepsen cli's $run ").FullName);
 

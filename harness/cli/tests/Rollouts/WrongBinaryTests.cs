@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class WrongBinaryTests : IDisposable
+internal sealed class WrongBinaryTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Cli.Tests.Scenarios;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class DryRunTests : IDisposable
+internal sealed class DryRunTests : IDisposable
 {
     private const string Heal = """{"heal": "down"}""";
     private const string Rotate = """{"rollout": "rotate-storage"}""";

@@ -13,7 +13,7 @@ using Json.Schema;
 namespace Elastickv.Jepsen.Cli.Tests.Scenarios;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ScenarioFileTests : IDisposable
+internal sealed class ScenarioFileTests : IDisposable
 {
     private const string SchemaName = "scenario.schema.json";
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Sensitivity;
 
-public sealed class MatrixTests
+internal sealed class MatrixTests
 {
     private static readonly PlantedDefect Defect = new("stale", "D-184", "rollout-quiet", "linearizable", "Reads are stale.");
 

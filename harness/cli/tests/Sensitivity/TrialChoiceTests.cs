@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Sensitivity;
 
-public sealed class TrialChoiceTests
+internal sealed class TrialChoiceTests
 {
     private static readonly ImmutableArray<PlantedDefect> Known =
     [

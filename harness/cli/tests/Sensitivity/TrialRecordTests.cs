@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Sensitivity;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class TrialRecordTests : IDisposable
+internal sealed class TrialRecordTests : IDisposable
 {
     private static readonly PlantedDefect Defect = new("stale", "D-184", "rollout-quiet", "linearizable", "Reads are stale.");
 

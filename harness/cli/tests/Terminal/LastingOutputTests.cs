@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tests.Terminal;
 
-public sealed class LastingOutputTests
+internal sealed class LastingOutputTests
 {
     [Test]
     public void Writing_to_a_closed_terminal_does_not_throw()

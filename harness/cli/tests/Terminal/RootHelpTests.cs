@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Terminal;
 
-public sealed class RootHelpTests
+internal sealed class RootHelpTests
 {
     [Test]
     public async Task Every_command_has_one_short_line_and_every_example_parses()

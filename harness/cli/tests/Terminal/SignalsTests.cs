@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 namespace Elastickv.Jepsen.Cli.Tests.Terminal;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class SignalsTests : IDisposable
+internal sealed class SignalsTests : IDisposable
 {
     private readonly Signals _signals = new();
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
 
 [Category("Slow")]
-public sealed class DynamoSectionsTests
+internal sealed class DynamoSectionsTests
 {
     /// <summary>The reference node is as strict as DynamoDB, and two equal errors compare nothing.</summary>
     [Test]

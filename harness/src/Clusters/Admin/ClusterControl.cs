@@ -6,7 +6,7 @@ using Google.Protobuf;
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>The admin services of a running cluster, over gRPC.</summary>
-public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClusterControl
+internal sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClusterControl
 {
     /// <summary>The suffrage of a member without a vote.</summary>
     private const string Learner = "learner";

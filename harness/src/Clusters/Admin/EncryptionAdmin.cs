@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// Client of one node's <c>EncryptionAdmin</c> service (spec §7.1). Every method throws <see cref="GrpcException"/> on any answer but OK;
 /// §7.2 says which status means what. Mutating methods must be sent to the leader.
 /// </summary>
-public sealed class EncryptionAdmin(GrpcClient client)
+internal sealed class EncryptionAdmin(GrpcClient client)
 {
     public EncryptionAdmin(IPEndPoint node)
         : this(new GrpcClient(node))

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>Finds and moves the leaders of all Raft groups.</summary>
-public sealed class GroupLeaders(ICluster cluster, IClusterControl control)
+internal sealed class GroupLeaders(ICluster cluster, IClusterControl control)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
 

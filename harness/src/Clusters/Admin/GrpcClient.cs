@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// Makes plaintext gRPC calls to one address, without retries. Instances are cheap and share connections, reconnecting
 /// as needed. Library errors are translated to <see cref="GrpcException"/>.
 /// </summary>
-public sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
+internal sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
 {
     /// <summary>The maximum response size in bytes, far above any legitimate admin response.</summary>
     private const int MaxMessage = 16 * 1024 * 1024;

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// A failed gRPC call, with the server's status or a client-side <see cref="GrpcStatus.Unavailable"/> or
 /// <see cref="GrpcStatus.DeadlineExceeded"/>.
 /// </summary>
-public sealed class GrpcException : Exception
+internal sealed class GrpcException : Exception
 {
     public GrpcException()
     {

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>The status codes of gRPC, with their numbers on the wire.</summary>
-public enum GrpcStatus
+internal enum GrpcStatus
 {
     Ok = 0,
     Canceled = 1,

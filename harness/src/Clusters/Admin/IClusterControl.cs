@@ -4,7 +4,7 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>The admin services of a cluster, as an operator uses them. Every call that does not say otherwise throws <see cref="GrpcException"/> on any answer but OK.</summary>
-public interface IClusterControl
+internal interface IClusterControl
 {
     /// <summary>
     /// Returns a control whose leader, position and membership calls apply to the given Raft group, counted from 1.

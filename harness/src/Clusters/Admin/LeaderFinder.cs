@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// Finds the Raft leader by querying all running nodes in parallel. If several claim leadership, the highest term wins.
 /// The result may already be stale.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
+internal sealed class LeaderFinder(ICluster cluster, TimeProvider time)
 {
     /// <summary>The polling interval.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);

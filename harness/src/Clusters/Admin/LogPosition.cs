@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>The Raft role and log indexes that a node reports.</summary>
-public readonly record struct LogPosition(ulong Committed, ulong Applied)
+internal readonly record struct LogPosition(ulong Committed, ulong Applied)
 {
     /// <summary>
     /// Whether the node is a follower with a known leader. A partitioned node becomes a candidate instead.

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// A client for one node's <c>RaftAdmin</c> service. Methods throw <see cref="GrpcException"/> for any status but OK.
 /// Peer addresses in responses are per-node proxy addresses, so identify nodes by id.
 /// </summary>
-public sealed class RaftAdmin(GrpcClient client)
+internal sealed class RaftAdmin(GrpcClient client)
 {
     public RaftAdmin(IPEndPoint node)
         : this(new GrpcClient(node))

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>Probes which faults a Docker host supports, before any node exists.</summary>
-public static class ContainerMachine
+internal static class ContainerMachine
 {
     /// <summary>
     /// Probes the host's capabilities. Builds the toolbox image if missing, reporting progress on standard error.

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// A cluster of Docker containers. Each node has its own volumes, a fixed address and a toolbox container for injecting
 /// faults. The Engine may be remote, and all resources carry the run's label.
 /// </summary>
-public sealed class DockerCluster : ICluster
+internal sealed class DockerCluster : ICluster
 {
     private static readonly TimeSpan RemovalLimit = TimeSpan.FromSeconds(60);
 

@@ -6,7 +6,7 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-public sealed record DockerClusterOptions
+internal sealed record DockerClusterOptions
 {
     public const int MaxNodes = ElastickvClusterBuilder.MaxNodes;
 

@@ -15,7 +15,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>A node running in a container, whose network namespace is owned by a toolbox container.</summary>
-public sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWritableDisk, IDisposable
+internal sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWritableDisk, IDisposable
 {
     private const string LogName = "node.log";
     private const string TrialKek = "trial-kek";

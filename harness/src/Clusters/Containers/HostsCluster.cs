@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// A multi-host cluster with one Docker Engine and one node per host. Nodes use the hosts' addresses, and partitions
 /// drop real packets between hosts.
 /// </summary>
-public sealed class HostsCluster : ICluster
+internal sealed class HostsCluster : ICluster
 {
     private readonly IReadOnlyList<DockerCluster> _parts;
     private readonly CancellationTokenSource _lost;

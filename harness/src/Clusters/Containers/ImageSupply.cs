@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// that the Engine has is never replaced.
 /// </summary>
 /// <param name="report">Receives progress lines.</param>
-public sealed class ImageSupply(EngineClient engine, Action<string> report, TimeProvider time)
+internal sealed class ImageSupply(EngineClient engine, Action<string> report, TimeProvider time)
 {
     /// <summary>The environment variable that names another base image for the toolbox.</summary>
     internal const string BaseVariable = "ELASTICKV_JEPSEN_BASE_IMAGE";

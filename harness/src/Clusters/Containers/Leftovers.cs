@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>Removes the containers, networks and volumes that runs have created in a Docker Engine.</summary>
-public sealed class Leftovers(EngineClient engine)
+internal sealed class Leftovers(EngineClient engine)
 {
     /// <summary>
     /// The number of removal attempts. A volume or network may stay busy briefly after its last container is removed.

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 /// A thread-safe client for the parts of the Docker API that the suite uses. Failures throw
 /// <see cref="EngineException"/>. All calls time out, except those that wait by design.
 /// </summary>
-public sealed class EngineClient : IDisposable
+internal sealed class EngineClient : IDisposable
 {
     private readonly DockerClient _docker;
     private readonly CancellationTokenSource _lost;

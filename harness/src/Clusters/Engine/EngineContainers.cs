@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-public sealed class EngineContainers
+internal sealed class EngineContainers
 {
     private const int MaxExecOutput = 1 << 20;
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
 /// <summary>The image, network and volume operations of the Docker API.</summary>
-public sealed class EngineThings
+internal sealed class EngineThings
 {
     private readonly DockerClient _docker;
 

@@ -1,3 +1,3 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-public sealed record ExecResult(int ExitCode, string Output);
+internal sealed record ExecResult(int ExitCode, string Output);

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
 /// <summary>A timestamped chunk of container output: a line with its line break, or part of a very long line.</summary>
 /// <param name="Time">When the Engine received it.</param>
-public sealed record LogPiece(LogTime Time, byte[] Bytes)
+internal sealed record LogPiece(LogTime Time, byte[] Bytes)
 {
     /// <summary>Parses a log frame, which consists of a timestamp, a space and the output.</summary>
     /// <exception cref="EngineException">The timestamp is missing.</exception>

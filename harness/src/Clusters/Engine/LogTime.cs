@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 /// <summary>A Docker log timestamp with nanosecond precision, which allows resuming a log exactly.</summary>
 /// <param name="Seconds">Whole seconds since 1970.</param>
 /// <param name="Nanoseconds">0 to 999,999,999.</param>
-public readonly record struct LogTime(long Seconds, int Nanoseconds)
+internal readonly record struct LogTime(long Seconds, int Nanoseconds)
 {
     private const int NanosecondsPerSecond = 1_000_000_000;
     private const int Digits = 9;

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>A fault-injecting proxy between the nodes and their key service. The suite's own calls bypass it.</summary>
-public interface IKeyServiceGate
+internal interface IKeyServiceGate
 {
     /// <summary>The simulated state of the service. Setting it resets <see cref="Affected"/>.</summary>
     KeyServiceState State { get; set; }

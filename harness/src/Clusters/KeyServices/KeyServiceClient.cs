@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>Wraps and unwraps data keys through a key service, as elastickv does.</summary>
-public abstract class KeyServiceClient
+internal abstract class KeyServiceClient
 {
     private protected static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(30);
 

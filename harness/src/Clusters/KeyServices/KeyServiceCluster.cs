@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 /// A cluster whose KEK is in a key service. Owns the cluster and the service, and saves all data keys in the run
 /// folder.
 /// </summary>
-public sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, string runDirectory) : ICluster
+internal sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, string runDirectory) : ICluster
 {
     private readonly Lock _lock = new();
     private readonly KeyServiceClient _client = service.Connect();

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 /// <summary>
 /// A key service with one key, started on loopback for one run. Its random token is worthless once it has stopped.
 /// </summary>
-public sealed class KeyServiceHost : IAsyncDisposable
+internal sealed class KeyServiceHost : IAsyncDisposable
 {
     /// <summary>
     /// The name of the access token's file. The <c>kek</c> prefix keeps the <c>serve</c> command from exposing it.

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-public enum KeyServiceKind
+internal enum KeyServiceKind
 {
     /// <summary>The transit engine of <c>vault</c>, in dev mode.</summary>
     Vault,

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-public enum KeyServiceState
+internal enum KeyServiceState
 {
     Up,
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 /// Stores plaintext data keys, indexed by their base64 wrapped form, so that a run can be checked after its key service
 /// is gone.
 /// </summary>
-public static class UnwrappedKeys
+internal static class UnwrappedKeys
 {
     public const string FileName = "data-keys.json";
 

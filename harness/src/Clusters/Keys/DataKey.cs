@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 /// <summary>A data key (DEK) in wrapped form, as supplied by the caller of the admin service (spec §1.5).</summary>
 /// <param name="Id">The key id, never 0.</param>
 /// <param name="Wrapped">Nonce 12 ‖ AES-256-GCM ciphertext 32 ‖ tag 16, no AAD (spec §1.4).</param>
-public sealed record DataKey(uint Id, ReadOnlyMemory<byte> Wrapped)
+internal sealed record DataKey(uint Id, ReadOnlyMemory<byte> Wrapped)
 {
     private const int NonceSize = 12;
     private const int TagSize = KeyWrap.WrappedSize - NonceSize - KeyWrap.KeySize;

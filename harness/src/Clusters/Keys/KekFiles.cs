@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>Which key-encryption keys a node is given while the cluster's is being replaced (spec §9).</summary>
-public enum KekFiles
+internal enum KekFiles
 {
     /// <summary>Only the original KEK.</summary>
     First,

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>The kind of file system entry at a node's KEK path.</summary>
-public enum KekPlace
+internal enum KekPlace
 {
     File,
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Links;
 /// Injects network faults between local nodes through in-process TCP proxies. Each ordered pair of nodes has its own
 /// listeners, because loopback connections share a source address. Joining nodes use <see cref="OpenShared"/> instead.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LinkNetwork : INetwork, IAsyncDisposable
+internal sealed class LinkNetwork : INetwork, IAsyncDisposable
 {
     private readonly Dictionary<(string From, string To), Link> _links;
     private readonly Dictionary<IPEndPoint, Link> _ports = [];

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>Runs the admin CLI locally, so that it works with every driver.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AdminCommands
+internal static class AdminCommands
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 /// The counts of orphaned resources removed after killed suite processes. Cleanup runs before each cluster starts, and
 /// on <c>clean</c>.
 /// </summary>
-public sealed record KilledSuites(int Processes, int Volumes, int Folders)
+internal sealed record KilledSuites(int Processes, int Volumes, int Folders)
 {
     /// <summary>
     /// Thaws orphaned file systems, kills orphaned processes, unmounts, and deletes temporary folders. Each step

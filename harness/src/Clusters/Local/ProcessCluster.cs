@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 /// A cluster of child processes on loopback. Nodes reach their peers through proxies, so each direction of each link
 /// can be cut. The processes die with the suite, and orphans are removed before the next cluster starts.
 /// </summary>
-public sealed class ProcessCluster : ICluster
+internal sealed class ProcessCluster : ICluster
 {
     private readonly ProcessClusterOptions _options;
     private readonly ProcessRegistry _registry;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-public sealed record ProcessClusterOptions
+internal sealed record ProcessClusterOptions
 {
     public const int MaxNodes = 9;
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>A node as a child process on loopback.</summary>
-public sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IWritableDisk, IAsyncDisposable
+internal sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IWritableDisk, IAsyncDisposable
 {
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
 

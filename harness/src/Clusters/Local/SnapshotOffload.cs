@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>Runs a <see cref="SnapshotTool"/> on captured disks, so that it works with every driver.</summary>
 /// <param name="source">The capture of the node whose newest snapshot is published.</param>
-public sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimeProvider time) : IDisposable
+internal sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 

@@ -5,8 +5,7 @@ using System.Text;
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
 /// <summary>A process that this run started, from its start to its exit; its outputs go to a log as they come.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ChildProcess
+internal sealed class ChildProcess
 {
     /// <summary>How long the outputs may stay open after the exit: a child of the child may hold them.</summary>
     private static readonly TimeSpan DrainLimit = TimeSpan.FromSeconds(2);

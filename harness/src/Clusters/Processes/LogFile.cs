@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// A node's combined stdout and stderr across restarts. Lines are written unbuffered, so that a suite crash loses none.
 /// At the size limit, the file ends with a truncation notice.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LogFile : IDisposable
+internal sealed class LogFile : IDisposable
 {
     public const int TailLines = 500;
 

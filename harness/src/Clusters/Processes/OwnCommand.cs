@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// <summary>
 /// Provides this program's name as the user invoked it, so that suggested commands work even if it is not on the PATH.
 /// </summary>
-public static class OwnCommand
+internal static class OwnCommand
 {
     private const string Program = "elastickv-jepsen";
 

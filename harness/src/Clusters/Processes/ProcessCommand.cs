@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// <param name="Arguments">Its arguments, without the program itself.</param>
 /// <param name="Folder">Its working folder.</param>
 /// <param name="Environment">Variables set on top of the suite's own.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProcessCommand(
+internal sealed record ProcessCommand(
     string Program, ImmutableArray<string> Arguments, string Folder, ImmutableDictionary<string, string> Environment)
 {
     /// <summary>Whether this is a user's own program, to which <see cref="ChildEnvironment"/> does not apply.</summary>

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
 /// <summary>A PID and start time, which together identify a process within one boot despite PID reuse.</summary>
 /// <param name="StartTime">When it started, in clock ticks since boot: field 22 of <c>/proc/PID/stat</c>.</param>
-public sealed record ProcessIdentity(int Pid, ulong StartTime)
+internal sealed record ProcessIdentity(int Pid, ulong StartTime)
 {
     private const int StateField = 3;
     private const int StartTimeField = 22;

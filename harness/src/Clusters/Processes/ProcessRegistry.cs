@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// <c>PID-STARTTIME-NUMBER</c> after the suite's process, and holds the boot id and one <c>PID STARTTIME</c> line per
 /// child.
 /// </summary>
-public sealed class ProcessRegistry : IDisposable
+internal sealed class ProcessRegistry : IDisposable
 {
     private const string Subfolder = "elastickv-jepsen/processes";
     private const string BootIdFile = "/proc/sys/kernel/random/boot_id";

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
 /// <summary>The signals that the suite sends, with their numbers on Linux.</summary>
-public enum Signal
+internal enum Signal
 {
     Quit = 3,
     Kill = 9,

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 /// A temporary folder that is deleted on disposal. Its name identifies the creating process, so that orphans can be
 /// cleaned up.
 /// </summary>
-public sealed partial class TemporaryFolder : IDisposable
+internal sealed partial class TemporaryFolder : IDisposable
 {
     internal const string InMemory = "/dev/shm";
 

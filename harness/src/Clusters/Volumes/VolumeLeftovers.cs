@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 /// <summary>Removes volumes orphaned by a killed suite. Mount and image names identify the owning process.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class VolumeLeftovers
+internal static partial class VolumeLeftovers
 {
     internal const string Prefix = "elastickv-jepsen-";
     private const int Tries = 50;

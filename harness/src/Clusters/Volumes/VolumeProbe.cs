@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 /// <summary>Tests once whether this machine supports dedicated node volumes with simulated power loss.</summary>
-public static class VolumeProbe
+internal static class VolumeProbe
 {
     private static readonly Lazy<Task<string?>> Tried = new(TryAsync);
 

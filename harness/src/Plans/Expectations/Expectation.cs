@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Expectations;
 /// <summary>A behaviour that a correct node must show in a scenario.</summary>
 /// <param name="Text">One sentence.</param>
 /// <param name="Checkers">The names of the checkers that can refute it.</param>
-public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
+internal sealed record Expectation(string Text, ImmutableArray<string> Checkers)
 {
     private static readonly ImmutableArray<string> EarlierTexts =
     [

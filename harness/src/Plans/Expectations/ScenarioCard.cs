@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Expectations;
 /// <param name="Name">The name accepted by <c>elastickv-jepsen scenario</c>.</param>
 /// <param name="Ids">The ids of the hazards and defects that it can expose (spec §14).</param>
 /// <param name="Expectations">The correct behaviours. Each checker's result counts for the first that names it.</param>
-public sealed record ScenarioCard(string Name, ImmutableArray<string> Ids, ImmutableArray<Expectation> Expectations)
+internal sealed record ScenarioCard(string Name, ImmutableArray<string> Ids, ImmutableArray<Expectation> Expectations)
 {
     /// <summary>Whether the verdict is unknown if a step that should overlap another starts too late.</summary>
     public bool RequiresOverlaps { get; init; }

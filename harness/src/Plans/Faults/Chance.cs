@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// The generator context from which faults draw random targets and durations. To outlast an election, a fault must last
 /// well over 4 s, since election and leader step-down timeouts are 2 to 4 s.
 /// </summary>
-public sealed class Chance(int nodes, SeededRandom random)
+internal sealed class Chance(int nodes, SeededRandom random)
 {
     public int Nodes => nodes;
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <summary>A group of related faults with their timing, which the plan generator schedules as a unit.</summary>
 /// <param name="Parts">The faults; the first begins the episode.</param>
 /// <param name="Aftermath">How long a cluster usually takes to serve again once the last fault has ended.</param>
-public sealed record Episode(ImmutableArray<EpisodePart> Parts, TimeSpan Aftermath)
+internal sealed record Episode(ImmutableArray<EpisodePart> Parts, TimeSpan Aftermath)
 {
     /// <summary>The expected time from the first injection until the cluster has recovered.</summary>
     public TimeSpan Length => Parts.Max(part => part.Begins + part.Lasts) + Aftermath;

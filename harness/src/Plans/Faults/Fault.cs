@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// How a node reacts is recorded as evidence and never thrown. <see cref="EndAsync"/> must be safe to call even if
 /// <see cref="BeginAsync"/> did not finish.
 /// </summary>
-public abstract record Fault
+internal abstract record Fault
 {
     /// <summary>The name used in plans, timelines and <c>--faults</c>.</summary>
     public abstract string Name { get; }

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <param name="Rollout">The calls of the rollout's steps.</param>
 /// <param name="Clients">Pauses clients.</param>
 /// <param name="Evidence">Records observations for the checkers.</param>
-public sealed record FaultScene(
+internal sealed record FaultScene(
     ICluster Cluster,
     INodeKeeper Keeper,
     ISidecarArchive Sidecars,

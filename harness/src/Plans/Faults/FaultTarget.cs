@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <c>follower-2</c>, the second node after the leader in cyclic id order; or <c>same-as:f3</c>, the targets of fault
 /// f3.
 /// </summary>
-public static class FaultTarget
+internal static class FaultTarget
 {
     public const string Leader = "leader";
     /// <summary>

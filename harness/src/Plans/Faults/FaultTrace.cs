@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <summary>
 /// The cluster's state before a fault's injection and the events since, used to verify the fault's effect.
 /// </summary>
-public sealed class FaultTrace
+internal sealed class FaultTrace
 {
     private readonly ConcurrentQueue<RunEvent> _events = new();
     private readonly Dictionary<string, (NodeState State, NodeExit? Exit)> _before;

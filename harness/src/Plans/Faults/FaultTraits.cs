@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>The properties of a fault that affect plan generation and execution.</summary>
 [Flags]
-public enum FaultTraits
+internal enum FaultTraits
 {
     None = 0,
 

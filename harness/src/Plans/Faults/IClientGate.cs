@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>Pauses the clients of selected nodes. Requests in flight still complete.</summary>
-public interface IClientGate
+internal interface IClientGate
 {
     /// <summary>
     /// Blocks new requests to the nodes. Calls nest, and each needs a matching <see cref="Release"/>.

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>Records a fault's observations for the checkers.</summary>
-public interface IFaultEvidence
+internal interface IFaultEvidence
 {
     /// <summary>Records the outcome of an admin call that the node should reject.</summary>
     /// <param name="call">The call, and why it is invalid.</param>

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>The node supervisor: starts, replaces and recovers nodes, and records the outcomes as evidence.</summary>
-public interface INodeKeeper
+internal interface INodeKeeper
 {
     /// <summary>Replaces the sidecar of a stopped node and remembers the one it had; null removes it.</summary>
     Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken);

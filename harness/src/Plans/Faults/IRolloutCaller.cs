@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <summary>
 /// Prepares rollout calls, with the same keys as the real rollout, for faults that misuse the admin API.
 /// </summary>
-public interface IRolloutCaller
+internal interface IRolloutCaller
 {
     /// <summary>A caller that simulates a second operator with different keys.</summary>
     IRolloutCaller Another { get; }

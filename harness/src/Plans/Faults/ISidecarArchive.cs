@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>The sidecars that each node had earlier, so that an older one can be put back.</summary>
-public interface ISidecarArchive
+internal interface ISidecarArchive
 {
     /// <summary>
     /// Waits a few seconds at most until the node has durably applied the entry behind its newest sidecar. Returns at

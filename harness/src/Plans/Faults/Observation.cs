@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>The result of checking whether a fault had its intended effect.</summary>
 /// <param name="Evidence">A description of what was observed or missing.</param>
-public sealed record Observation(FaultOutcome Outcome, string Evidence)
+internal sealed record Observation(FaultOutcome Outcome, string Evidence)
 {
     /// <summary>
     /// A note on a part of the fault that does not apply to this node. The fault still counts as tested.

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>Scales durations to the measured speed of the node under test. No duration is ever shortened.</summary>
-public static class ProfileTimes
+internal static class ProfileTimes
 {
     /// <summary>The number of elections to allow for, since a split vote needs a second one.</summary>
     private const double Elections = 2;

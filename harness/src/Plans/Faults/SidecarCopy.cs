@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <summary>An archived version of a node's sidecar.</summary>
 /// <param name="AppliedIndex">Its <c>raft_applied_index</c>: the last encryption-relevant entry that it covers (spec §4.4).</param>
 /// <param name="Content">The bytes of <c>keys.json</c>.</param>
-public sealed record SidecarCopy(ulong AppliedIndex, byte[] Content)
+internal sealed record SidecarCopy(ulong AppliedIndex, byte[] Content)
 {
     /// <summary>
     /// When the node was first seen to have applied <c>AppliedIndex</c>, relative to the run's start. Null until then:

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <summary>Describes a deliberate modification of a stopped node's sidecar.</summary>
 /// <param name="Reason">Why its next start must be refused, one of <see cref="Checker.Evidence.StartReason"/>.</param>
 /// <param name="Original">The sidecar before the modification.</param>
-public sealed record Tampering(string Reason, byte[] Original)
+internal sealed record Tampering(string Reason, byte[] Original)
 {
     /// <summary>A description of the modification, if <c>Reason</c> is not specific enough.</summary>
     public string? Detail { get; init; }

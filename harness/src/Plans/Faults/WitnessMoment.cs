@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>The point in a fault's lifetime at which its effect is checked.</summary>
-public enum WitnessMoment
+internal enum WitnessMoment
 {
     /// <summary>Right after the fault was injected.</summary>
     Injected,

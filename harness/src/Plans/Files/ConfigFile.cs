@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
 /// <summary>The reader of the JSON files that people write: scenarios, campaigns and known issues.</summary>
-public static class ConfigFile
+internal static class ConfigFile
 {
     private const int MaxBytes = 4 << 20;
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
 /// <summary>Reads and writes <c>plan.json</c>. Unknown fields are errors.</summary>
-public static class PlanFile
+internal static class PlanFile
 {
     /// <summary>The maximum plan file size, far above any realistic plan.</summary>
     private const int MaxBytes = 4 << 20;

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 /// Chooses fault kinds automatically to fit the time limit: those that follow rollout steps, the mandatory ones, and a
 /// set that rotates with the seed so that a few seeds cover all kinds.
 /// </summary>
-public static class FaultChoice
+internal static class FaultChoice
 {
     /// <summary>
     /// The fraction of a plan's remaining time to fill with distinct faults. The rest is for repeats and longer faults.

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Generation;
 /// with the rollout, <see cref="StepWriter"/> turns the result into timed steps, and <see cref="CapturePlacement"/>
 /// adds the captures.
 /// </remarks>
-public static class PlanGenerator
+internal static class PlanGenerator
 {
     /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">A setting is out of its range, or the time limit is too short for the faults.</exception>

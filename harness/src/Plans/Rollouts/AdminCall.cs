@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 /// <summary>The names of the admin calls that a node may lack, as its profile lists them.</summary>
-public static class AdminCall
+internal static class AdminCall
 {
     public const string Rewrap = "RewrapDEKs";
     public const string Rewrite = "RewriteValues";

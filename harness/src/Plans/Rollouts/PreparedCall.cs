@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Rollouts;
 /// </summary>
 /// <param name="Detail">A description for the timeline.</param>
 /// <param name="Send">Sends it; throws <see cref="Clusters.Admin.GrpcException"/> on any answer but OK.</param>
-public sealed record PreparedCall(string Detail, Func<INode, TimeSpan, CancellationToken, Task> Send)
+internal sealed record PreparedCall(string Detail, Func<INode, TimeSpan, CancellationToken, Task> Send)
 {
     /// <summary>The step, one of <see cref="RolloutAction"/>.</summary>
     public string Action { get; init; } = "";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 /// <summary>The names of the rollout's steps, as plans and timelines spell them (spec §7 and §8).</summary>
-public static class RolloutAction
+internal static class RolloutAction
 {
     /// <summary>The step that confirms that every member supports encryption (phase 0).</summary>
     public const string ConfirmCapability = "confirm-capability";

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Rollouts;
 /// <summary>
 /// Maps rollout steps to the phases that they start, and defines the phase numbers embedded in canary values.
 /// </summary>
-public static class RolloutPhase
+internal static class RolloutPhase
 {
     /// <summary>The phases in order. Each has the same index as the rollout step that starts it.</summary>
     public static ImmutableArray<string> InOrder { get; } =

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Scenarios;
 /// A named, scripted test that exposes one kind of bug quickly. Each scenario is defined in one file and registered in
 /// a catalogue.
 /// </summary>
-public abstract class Scenario
+internal abstract class Scenario
 {
     /// <summary>The name used on the command line.</summary>
     public abstract string Name { get; }

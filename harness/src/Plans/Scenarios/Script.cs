@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Scenarios;
 /// <summary>
 /// Builds a sequential plan, in which each step waits for the previous one to finish, successfully or not.
 /// </summary>
-public sealed class Script(int nodes, ulong seed)
+internal sealed class Script(int nodes, ulong seed)
 {
     /// <summary>
     /// The log entries to wait for before the first step, so that later disk scans have cleartext to find.

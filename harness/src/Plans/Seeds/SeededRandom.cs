@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Seeds;
 /// A deterministic SplitMix64 generator, so that a seed gives the same plan on every .NET version. Not thread-safe:
 /// give each thread its own <see cref="Fork"/>.
 /// </summary>
-public sealed class SeededRandom(ulong seed)
+internal sealed class SeededRandom(ulong seed)
 {
     private const ulong Increment = 0x9E3779B97F4A7C15;
     private ulong _state = seed;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
 /// <summary>A step that injects a fault. Other steps refer to the fault by this step's id.</summary>
-public sealed record FaultBeginStep : Step
+internal sealed record FaultBeginStep : Step
 {
     public required Fault Fault { get; init; }
 

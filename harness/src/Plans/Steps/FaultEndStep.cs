@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-public sealed record FaultEndStep : Step
+internal sealed record FaultEndStep : Step
 {
     /// <summary>The id of the <see cref="FaultBeginStep"/>.</summary>
     public required string Fault { get; init; }

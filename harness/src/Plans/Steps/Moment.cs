@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
 /// <summary>A cluster event that can trigger a step.</summary>
-public enum Moment
+internal enum Moment
 {
     /// <summary>The cluster has lost its leader, as seen from a running node other than the former leader.</summary>
     Election,

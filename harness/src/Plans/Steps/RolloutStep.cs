@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
 /// <summary>A step of the encryption rollout. Rollout steps never overlap each other.</summary>
-public sealed record RolloutStep : Step
+internal sealed record RolloutStep : Step
 {
     /// <summary>One of <see cref="RolloutAction"/>.</summary>
     public required string Action { get; init; }

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Steps;
 [JsonDerivedType(typeof(WaitStep), "wait")]
 [JsonDerivedType(typeof(CallStep), "call")]
 [JsonDerivedType(typeof(ProgramStep), "program")]
-public abstract record Step
+internal abstract record Step
 {
     /// <summary>The step's id, unique within the plan.</summary>
     [JsonPropertyOrder(-2)]

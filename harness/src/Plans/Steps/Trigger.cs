@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Steps;
 /// The start conditions of a step, which begins <see cref="Delay"/> after all of them are met. Plan files give times in
 /// seconds.
 /// </summary>
-public sealed record Trigger
+internal sealed record Trigger
 {
     private readonly ImmutableArray<string> _after = [];
 

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
 /// <summary>A step that only waits for its trigger while the clients keep running.</summary>
-public sealed record WaitStep : Step
+internal sealed record WaitStep : Step
 {
     /// <summary>
     /// Whether a quiet period follows the wait: no fault begins until the active ones are healed, the leader has

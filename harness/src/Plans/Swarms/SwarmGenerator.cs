@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// faults, <see cref="AimedFaults"/> event-triggered ones, and <see cref="StackedFaults"/> overlapping ones on a single
 /// node. <see cref="Ending"/> closes the plan.
 /// </remarks>
-public static class SwarmGenerator
+internal static class SwarmGenerator
 {
     /// <summary>The name of swarm runs in stores and campaigns.</summary>
     public const string Name = "swarm";

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>The faults, workloads and features available to swarm plans for a given build and machine.</summary>
-public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<string> Workloads)
+internal sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<string> Workloads)
 {
     /// <summary>The workloads that every plan has.</summary>
     public ImmutableArray<string> StandingWorkloads { get; init; } = [];

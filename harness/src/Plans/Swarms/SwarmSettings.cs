@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// Chooses a swarm plan's random subset of faults and workloads, load and tuning. Omitting most features exercises the
 /// rest enough to reach states that a uniform mix misses.
 /// </summary>
-public static class SwarmSettings
+internal static class SwarmSettings
 {
     private const int MostWorkloads = 4, MostKindsPerStream = 3, MaxExclusiveFaults = 2, Captures = 5, ClientsPerNode = 3;
 

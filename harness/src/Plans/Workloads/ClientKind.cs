@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 /// <summary>
 /// The client implementation that workloads use. Each can run any plan, so results can be cross-checked.
 /// </summary>
-public enum ClientKind
+internal enum ClientKind
 {
     /// <summary>The standard client library, configured never to retry or hide a lost connection.</summary>
     Strict,

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Value">The result; for a write, what was written.</param>
 /// <param name="Error">Why it is not ok.</param>
-public sealed record Completion(OperationType Type, OperationValue Value, string? Error = null)
+internal sealed record Completion(OperationType Type, OperationValue Value, string? Error = null)
 {
     /// <summary>
     /// Whether a failure is certain only if the node was the leader. A follower may forward a write several times and

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 /// The client of one Jepsen process. It performs one operation at a time, and must not retry a write that may have
 /// taken effect.
 /// </summary>
-public interface IClient : IAsyncDisposable
+internal interface IClient : IAsyncDisposable
 {
     /// <summary>False once the connection is lost: every further operation would fail.</summary>
     bool IsUsable { get; }

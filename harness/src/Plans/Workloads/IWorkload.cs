@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 /// A workload's generator, clients and checkers. Built from the plan alone, so that stored runs can be checked offline.
 /// Calls to <see cref="Next"/>, <see cref="Probe"/> and <see cref="Completed"/> are serialized.
 /// </summary>
-public interface IWorkload : IDisposable
+internal interface IWorkload : IDisposable
 {
     ImmutableArray<IChecker> Checkers { get; }
 

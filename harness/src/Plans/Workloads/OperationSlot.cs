@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
 /// <summary>The history index, process and rollout phase of the next operation.</summary>
 /// <param name="Phase">The last phase that was confirmed, as its number in the rollout; see <see cref="Rollouts.RolloutPhase"/>.</param>
-public readonly record struct OperationSlot(long Index, int Process, int Phase)
+internal readonly record struct OperationSlot(long Index, int Process, int Phase)
 {
     /// <summary>The client's zero-based index among its node's clients, which lets workloads assign roles.</summary>
     public int Lane { get; init; }

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
 /// <summary>Describes the requests that an operation sends.</summary>
 /// <param name="Commands">Its commands or API calls, such as <c>SCAN</c> or <c>PutObject</c>; the main one first.</param>
-public sealed record RequestKind(ImmutableArray<string> Commands)
+internal sealed record RequestKind(ImmutableArray<string> Commands)
 {
     public string Name => Commands[0];
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
 /// <summary>The node and restrictions with which workloads are set up.</summary>
 /// <param name="Node">The leader, or a running node if there is none.</param>
-public sealed record SetupContext(INode Node)
+internal sealed record SetupContext(INode Node)
 {
     /// <summary>The protocols whose address flag the build lacks: <c>dynamodb</c>, <c>s3</c>, <c>sqs</c>.</summary>
     public ImmutableHashSet<string> MissingProtocols { get; init; } = [];

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
 /// <summary>The kind of padding that follows a value's canary marker.</summary>
-public enum ValueShape
+internal enum ValueShape
 {
     /// <summary>Incompressible random bytes.</summary>
     Random,

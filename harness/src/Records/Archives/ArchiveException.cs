@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>Thrown when the run archive cannot be reached or used. The message is one line.</summary>
-public sealed class ArchiveException : Exception
+internal sealed class ArchiveException : Exception
 {
     public ArchiveException()
     {

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-public sealed record ArchivedRun
+internal sealed record ArchivedRun
 {
     public required RunIdentity Identity { get; init; }
 

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// <param name="Mechanism">The stable name of the failure mode.</param>
 /// <param name="What">A phrase that describes the failure mode.</param>
 /// <param name="Findings">How many findings it explains.</param>
-public sealed record CauseOutline(string Mechanism, string What, int Findings)
+internal sealed record CauseOutline(string Mechanism, string What, int Findings)
 {
     /// <summary>
     /// The signature that identifies the cause across runs; null if an earlier release archived the run.

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CostTable
+internal static class CostTable
 {
     /// <exception cref="ArchiveException">The archive cannot be used.</exception>
     public static Task AddAsync(SqlArchive archive, CostReport report, CancellationToken cancellationToken) =>

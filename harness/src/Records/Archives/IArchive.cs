@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// Long-term storage of run results, for comparison after the run folders are deleted. Failures throw
 /// <see cref="ArchiveException"/>.
 /// </summary>
-public interface IArchive
+internal interface IArchive
 {
     /// <summary>The archive's location, with any password removed.</summary>
     string Address { get; }

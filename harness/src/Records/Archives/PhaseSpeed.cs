@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// <summary>The outcome counts and latencies of one operation type in one phase of a run.</summary>
 /// <param name="Phase">A phase of the rollout, <see cref="PhaseSpeeds.Before"/> or <see cref="PhaseSpeeds.After"/>.</param>
 /// <param name="Seconds">How long the phase took.</param>
-public sealed record PhaseSpeed(string Phase, string Function, double Seconds)
+internal sealed record PhaseSpeed(string Phase, string Function, double Seconds)
 {
     public required long Ok { get; init; }
 

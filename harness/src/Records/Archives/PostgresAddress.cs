@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// or an Npgsql connection string. Missing parts come from libpq's variables, such as <c>PGHOST</c>, and from
 /// <c>~/.pgpass</c>.
 /// </summary>
-public static class PostgresAddress
+internal static class PostgresAddress
 {
     private static readonly ImmutableArray<string> Schemes = ["postgres://", "postgresql://"];
 

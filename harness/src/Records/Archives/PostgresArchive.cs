@@ -4,7 +4,7 @@ using Npgsql;
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>A run archive in the PostgreSQL schema <c>elastickv_jepsen</c>, which is created on first use.</summary>
-public sealed class PostgresArchive : SqlArchive
+internal sealed class PostgresArchive : SqlArchive
 {
     private const string Schema = "elastickv_jepsen";
 

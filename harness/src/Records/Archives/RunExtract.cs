@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-public static class RunExtract
+internal static class RunExtract
 {
     /// <exception cref="StoreException">The run has no verdict, or never started.</exception>
     public static ArchivedRun Of(StoredRun run, RunVerdict verdict) => new()

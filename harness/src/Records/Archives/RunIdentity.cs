@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// <summary>The hashes that identify a run and the version of its verdict.</summary>
 /// <param name="Fingerprint">The run's hash, unchanged by moving or rechecking it.</param>
 /// <param name="Judgement">The hash of <c>verdict.json</c>.</param>
-public sealed record RunIdentity(string Fingerprint, string Judgement)
+internal sealed record RunIdentity(string Fingerprint, string Judgement)
 {
     private const string AtTheStart = "{\"time\":0,";
 

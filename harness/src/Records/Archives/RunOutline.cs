@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>A summary of a run's configuration, start time and result.</summary>
-public sealed record RunOutline
+internal sealed record RunOutline
 {
     /// <summary>The run's folder in its original store, as <c>NAME/TIME</c>.</summary>
     public required string Folder { get; init; }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// <summary>
 /// A run archive in a relational database. Each call uses its own connection and transaction, so it is atomic.
 /// </summary>
-public abstract class SqlArchive : IArchive
+internal abstract class SqlArchive : IArchive
 {
     public abstract string Address { get; }
 

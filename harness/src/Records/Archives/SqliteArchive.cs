@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>A run archive in a SQLite file, which is created on first use.</summary>
-public sealed class SqliteArchive(string file) : SqlArchive
+internal sealed class SqliteArchive(string file) : SqlArchive
 {
     private readonly string _connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false, ForeignKeys = true }.ConnectionString;
 

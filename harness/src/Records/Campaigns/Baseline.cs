@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>The results of an earlier campaign, against which a later one is compared.</summary>
-public sealed class Baseline
+internal sealed class Baseline
 {
     internal Baseline(string path, ImmutableArray<CauseRecord> causes) => (Path, Causes) = (path, causes);
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>A set of runs with one overall verdict.</summary>
 /// <param name="IsComplete">Whether a missing run or an unwaived coverage gap makes the verdict unknown.</param>
 /// <param name="Runs">The runs, which the runner may reorder.</param>
-public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<CampaignRun> Runs)
+internal sealed record Campaign(string Name, bool IsComplete, ImmutableArray<CampaignRun> Runs)
 {
     /// <summary>Whether a missing run makes the verdict unknown. Always true if <c>IsComplete</c> is set.</summary>
     public bool NeedsEveryRun { get => field || IsComplete; init; }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Seconds">The duration, including the checks.</param>
 /// <param name="Folder">Where it is stored; null if it failed.</param>
 /// <param name="Error">Why the run or its checks could not complete; null if they did.</param>
-public sealed record CampaignEntry(string Id, double Seconds, string? Folder, string? Error)
+internal sealed record CampaignEntry(string Id, double Seconds, string? Folder, string? Error)
 {
     /// <summary>Whether the run outlasted a deadline. It then has no verdict, and no retry clears that.</summary>
     [JsonInclude]

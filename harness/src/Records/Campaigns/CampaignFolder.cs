@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// the final verdict, JUnit report and summaries.
 /// </summary>
 /// <param name="IsResumed">Whether the folder already existed.</param>
-public sealed record CampaignFolder(string Root, bool IsResumed)
+internal sealed record CampaignFolder(string Root, bool IsResumed)
 {
     /// <summary>The format version in <c>order.json</c> and <c>verdict.json</c>. A folder that names none has version 1.</summary>
     public const int CurrentVersion = 2;

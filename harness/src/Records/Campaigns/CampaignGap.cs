@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>A feature, fault or check that a campaign did not test.</summary>
 /// <param name="IsWaived">Whether the user waived it by name or by accepting the known issue that excludes it.</param>
-public sealed record CampaignGap(Untested Item, bool IsWaived)
+internal sealed record CampaignGap(Untested Item, bool IsWaived)
 {
     /// <summary>Computes a campaign's coverage gaps, distinct by name and reason.</summary>
     public static ImmutableArray<CampaignGap> Of(Campaign campaign, IReadOnlyCollection<CampaignOutcome> outcomes)

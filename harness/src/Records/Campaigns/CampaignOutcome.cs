@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>The result of one attempt at a campaign's run.</summary>
 /// <param name="Entry">The journal record.</param>
 /// <param name="Judgement">Its verdict; null if the suite failed to carry it out.</param>
-public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVerdict? Judgement)
+internal sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVerdict? Judgement)
 {
     /// <summary>Whether the run passes if all its violations are known issues.</summary>
     public bool AcceptsKnown { get; init; }

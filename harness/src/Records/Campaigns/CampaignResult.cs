@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>The result of a finished or interrupted campaign.</summary>
 /// <param name="Outcomes">Every attempt, in the order of time.</param>
-public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOutcome> Outcomes)
+internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOutcome> Outcomes)
 {
     /// <summary>
     /// Caches the gaps, which reports read many times. An instance field would be copied by <c>with</c> and become

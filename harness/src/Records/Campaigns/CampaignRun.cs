@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>One run of a campaign, before it is carried out.</summary>
 /// <param name="Name">The scenario's name, or a label for random plans.</param>
 /// <param name="Command">The command line that repeats the run.</param>
-public sealed record CampaignRun(string Name, string Driver, Plan Plan, string Command)
+internal sealed record CampaignRun(string Name, string Driver, Plan Plan, string Command)
 {
     /// <summary>A stable id, unique within the campaign, that matches the run to its journal entries.</summary>
     public string Id => $"{Subject} seed {Plan.Seed}";

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// usual cause.
 /// </summary>
 /// <param name="carryOut">Executes and checks one run.</param>
-public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<JudgedRun>> carryOut, Journal<CampaignEntry> journal, ICampaignObserver observer, TimeProvider time)
+internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<JudgedRun>> carryOut, Journal<CampaignEntry> journal, ICampaignObserver observer, TimeProvider time)
 {
     private const int MaxAttempts = 2;
 

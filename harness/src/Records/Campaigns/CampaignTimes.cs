@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>Estimates run durations, learning from completed runs.</summary>
-public sealed class CampaignTimes
+internal sealed class CampaignTimes
 {
     /// <summary>The approximate duration of a scenario step and its waits, measured in write latencies.</summary>
     private const int WritesPerStep = 30;

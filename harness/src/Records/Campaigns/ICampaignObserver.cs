@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-public interface ICampaignObserver
+internal interface ICampaignObserver
 {
     /// <param name="done">The number of finished attempts.</param>
     /// <param name="expected">The estimated duration.</param>

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// Selects the nightly runs that fit the time budget. If only some of a seed's runs fit, they are picked
 /// pseudo-randomly, so that every kind of run gets its turn.
 /// </summary>
-public static class NightChoice
+internal static class NightChoice
 {
     /// <summary>The fraction of the budget to allocate, leaving slack for overruns.</summary>
     private const double Share = 0.9;

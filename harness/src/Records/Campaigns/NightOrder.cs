@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>Schedules a campaign that has more runs than time, so that no kind of run is starved.</summary>
-public static class NightOrder
+internal static class NightOrder
 {
     /// <summary>The fraction of campaign time given to generated plans. Scenarios get the rest.</summary>
     private const double GeneratedShare = 0.65;

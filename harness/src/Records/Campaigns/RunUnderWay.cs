@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// Tracks a campaign's started runs, so that a verdict still counts if the suite is killed before journaling it, for
 /// example during a slow archive upload.
 /// </summary>
-public sealed class RunUnderWay(CampaignFolder folder)
+internal sealed class RunUnderWay(CampaignFolder folder)
 {
     private readonly Lock _lock = new();
 

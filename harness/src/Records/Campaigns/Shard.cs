@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>One of several parts of a campaign that run on machines of their own.</summary>
 /// <param name="Number">The one-based shard number.</param>
-public sealed record Shard(int Number, int Count)
+internal sealed record Shard(int Number, int Count)
 {
     private const int MaxCount = 1_000;
 

@@ -3,4 +3,4 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>A run that belongs to a campaign and is not attempted, with the reason.</summary>
-public sealed record SkippedRun(CampaignRun Run, Untested Reason);
+internal sealed record SkippedRun(CampaignRun Run, Untested Reason);

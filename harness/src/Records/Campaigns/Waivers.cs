@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>The names of the features that the user allows a campaign to leave untested.</summary>
-public sealed record Waivers(ImmutableSortedSet<string> Names)
+internal sealed record Waivers(ImmutableSortedSet<string> Names)
 {
     public static Waivers None { get; } = new([]);
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 /// <param name="Verdict">Invalid if the candidate is worse, valid if it is not, and unknown if that is open.</param>
 /// <param name="Reason">A clause that explains the verdict.</param>
 /// <param name="Causes">The compared causes, worst first.</param>
-public sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableArray<ComparedCause> Causes)
+internal sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableArray<ComparedCause> Causes)
 {
     /// <summary>The base's binary or image.</summary>
     public string? Base { get; init; }

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
 /// <summary>How a failure cause compares between two builds, in report order.</summary>
-public enum CauseStatus
+internal enum CauseStatus
 {
     /// <summary>The cause occurs only on the candidate.</summary>
     New,

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
 /// <summary>One cause in a comparison of two builds.</summary>
-public sealed record ComparedCause(string Signature, CauseStatus Status, Tally Candidate, Tally Base)
+internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally Candidate, Tally Base)
 {
     /// <summary>The folder of the first run in which the cause occurred.</summary>
     public string? Run { get; init; }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 /// <summary>
 /// A run's <c>comparison.json</c>, and a campaign's <c>comparisons.json</c> with one for each run id.
 /// </summary>
-public static class ComparisonFile
+internal static class ComparisonFile
 {
     private const string OfRun = "comparison.json";
     private const string OfCampaign = "comparisons.json";

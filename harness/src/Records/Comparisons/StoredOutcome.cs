@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 /// Determines a stored run's outcome from its verdict, its recorded <c>--accept-known</c> option and its comparison
 /// with a base build.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class StoredOutcome
+internal static class StoredOutcome
 {
     /// <summary>Reads a stored run's outcome, or returns null if it has no verdict.</summary>
     /// <exception cref="StoreException">Its comparison is damaged.</exception>

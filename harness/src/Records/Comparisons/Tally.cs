@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 /// <param name="Shown">The runs that showed it.</param>
 /// <param name="Runs">The runs that showed it or reached its trigger.</param>
 /// <param name="Findings">The median number of its findings in the runs that showed it.</param>
-public readonly record struct Tally(int Shown, int Runs, int Findings)
+internal readonly record struct Tally(int Shown, int Runs, int Findings)
 {
     public override string ToString() => $"{Shown} of {Runs}";
 }

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Records.Costs;
 
 /// <summary>How a ratio's confidence interval relates to its budget, from best to worst.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum BudgetStatus
+internal enum BudgetStatus
 {
     /// <summary>The measurement's whole confidence interval is within the budget.</summary>
     Kept,

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Records.Costs;
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Costs;
 /// <param name="Name">The measure's name in <c>--budget</c>.</param>
 /// <param name="Low">The lower end of the ratio's 95% confidence interval.</param>
 /// <param name="High">Its upper end.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CostRatio(string Name, string Unit, double Baseline, double Candidate, double Low, double High)
+internal sealed record CostRatio(string Name, string Unit, double Baseline, double Candidate, double Low, double High)
 {
     public double Ratio => Candidate / Baseline;
 

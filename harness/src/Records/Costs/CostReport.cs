@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -9,8 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Costs;
 /// <summary>The measured performance overhead of encryption or a code change, stored as <c>cost.json</c>.</summary>
 /// <param name="Baseline">What the ratios are relative to: <see cref="Clear"/> or <c>base</c>.</param>
 /// <param name="Candidate">What is measured: <c>encrypted</c> or <c>change</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CostReport(string Baseline, string Candidate, DateTimeOffset Started)
+internal sealed record CostReport(string Baseline, string Candidate, DateTimeOffset Started)
 {
     public const string FileName = "cost.json";
     public const string Clear = "clear";

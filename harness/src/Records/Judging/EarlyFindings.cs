@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Judging;
 /// Reports violations during a run from its timeline alone: a start that should have been refused, a node crash, or an
 /// invalid admin call that was accepted.
 /// </summary>
-public sealed class EarlyFindings
+internal sealed class EarlyFindings
 {
     private static readonly ImmutableArray<IChecker> Checkers = [new RefusalChecker(), new AdminChecker()];
 

@@ -3,4 +3,4 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-public sealed record JudgedRun(RunFolder Folder, RunVerdict Verdict);
+internal sealed record JudgedRun(RunFolder Folder, RunVerdict Verdict);

@@ -29,7 +29,7 @@ namespace Elastickv.Jepsen.Harness.Records.Judging;
 /// Runs the checkers on a stored run and writes <c>verdict.json</c>, <c>summary.txt</c>, <c>report.html</c>,
 /// <c>canaries.jsonl</c>, <c>histories/</c> and diagrams. May be repeated on the same run.
 /// </summary>
-public static class RunJudge
+internal static class RunJudge
 {
     /// <exception cref="OperationCanceledException">Cancelled; what was written before stays.</exception>
     public static RunVerdict Judge(StoredRun run, IWorkload workload, CancellationToken cancellationToken)

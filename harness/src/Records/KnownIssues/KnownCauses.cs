@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>Matches failure causes to known issues, and derives the resulting exclusions and verdicts.</summary>
-public static class KnownCauses
+internal static class KnownCauses
 {
     /// <summary>
     /// Labels each unexplained cause with the known issue whose symptoms match, if any. Returns all causes.

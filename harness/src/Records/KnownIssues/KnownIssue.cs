@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>An entry for a reported bug: how to recognize it, and how other runs get past it.</summary>
 /// <param name="Link">Where the bug is described.</param>
-public sealed record KnownIssue(string Id, string Link)
+internal sealed record KnownIssue(string Id, string Link)
 {
     public string? Summary { get; init; }
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>Adds entries to the text of a list of known issues, and keeps its comments and layout.</summary>
-public static class KnownIssueAppender
+internal static class KnownIssueAppender
 {
     private const string EmptyList = "[\n]\n";
 

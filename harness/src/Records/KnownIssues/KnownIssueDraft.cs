@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>Drafts entries of a known-issues file from the causes of a run.</summary>
-public static class KnownIssueDraft
+internal static class KnownIssueDraft
 {
     private const int IdDigits = 6;
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>Reads <c>known-issues.json</c>, a list of <see cref="KnownIssue"/>. The format is in <c>docs/known-issues.md</c>.</summary>
-public static class KnownIssueFile
+internal static class KnownIssueFile
 {
     public const string Name = "known-issues.json";
 

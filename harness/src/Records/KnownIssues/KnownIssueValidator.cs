@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>Rejects known issues that would match everything, or, through a misspelt name, nothing.</summary>
-public static class KnownIssueValidator
+internal static class KnownIssueValidator
 {
     /// <summary>Two unrelated strings, used to detect patterns that match everything.</summary>
     private static readonly ImmutableArray<string> UnrelatedTexts = ["qz 0: xj.", "Vw 9, Kq"];

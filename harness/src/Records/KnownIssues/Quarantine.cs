@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Plans;
 
@@ -9,8 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// An area that a known bug breaks entirely: in runs that meet all the conditions, the listed checkers' violations
 /// count as not tested.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Quarantine
+internal sealed record Quarantine
 {
     /// <summary>
     /// The checkers that cannot be quarantined, because they test neither consistency nor availability.

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -6,8 +5,7 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 /// <summary>Identifies a failure cause across runs and on the command line.</summary>
 /// <param name="Mechanism">The failure mode, as in <c>verdict.json</c>.</param>
 /// <param name="Signature">Null in old verdicts, where the mechanism must do.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CauseIdentity(string Mechanism, string? Signature)
+internal sealed record CauseIdentity(string Mechanism, string? Signature)
 {
     public bool IsKnown { get; init; }
 

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>The result of comparing a run's violations with a base build.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum ComparisonResult
+internal enum ComparisonResult
 {
     NotCompared,
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 /// Derives a run's exit code from its checker results and any comparison with a base build. It needs no raw evidence,
 /// so stored runs get the same outcome.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OutcomePolicy
+internal sealed record OutcomePolicy
 {
     /// <summary>Whether a run that shows nothing but known issues passes.</summary>
     public bool AcceptsKnown { get; init; }

@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum OutcomeReason
+internal enum OutcomeReason
 {
     /// <summary>Valid: every check passed.</summary>
     NoViolation,

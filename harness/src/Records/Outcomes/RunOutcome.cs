@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>A run's final verdict and exit code, as determined by <see cref="OutcomePolicy"/>.</summary>
 /// <param name="Reason">The reason, which determines the verdict.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunOutcome(OutcomeReason Reason)
+internal sealed record RunOutcome(OutcomeReason Reason)
 {
     /// <summary>The violations that no known issue covers.</summary>
     public ImmutableArray<Cause> NewCauses { get; init; } = [];

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.Pruning;
 
 /// <summary>The retention limits of a store. A run that exceeds any limit is removed.</summary>
-public sealed record PrunePolicy
+internal sealed record PrunePolicy
 {
     /// <summary>The maximum age of a run; null for no limit.</summary>
     public TimeSpan? OlderThan { get; init; }

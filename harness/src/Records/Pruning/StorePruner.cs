@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Pruning;
 
 /// <summary>Deletes old runs from a store, leaving the archive, campaign folders and other files.</summary>
 /// <param name="root">The folder of the store.</param>
-public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset now)
+internal sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset now)
 {
     private readonly RunStore _store = new(root);
 

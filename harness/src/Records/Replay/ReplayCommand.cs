@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Records.Replay;
 
 /// <summary>Builds the commands that repeat a run on the node that it tested.</summary>
-public static class ReplayCommand
+internal static class ReplayCommand
 {
     /// <param name="plan">The path of a plan file.</param>
     /// <param name="subject">What the run tested; null if it did not record that.</param>

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.Replay;
 
 /// <summary>Formats commands that a user can paste into a POSIX shell.</summary>
-public static class ShellWords
+internal static class ShellWords
 {
     private const string Harmless = "_@%+=:,./-";
 

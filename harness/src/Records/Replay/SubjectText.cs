@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Replay;
 
-public static class SubjectText
+internal static class SubjectText
 {
     /// <summary>The binary or image, with its digest and commit where they are known.</summary>
     public static string Node(RunSubject subject)

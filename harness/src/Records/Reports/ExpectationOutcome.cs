@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
@@ -10,8 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// The worst verdict of its checkers. <see cref="Status"/> also reflects whether it was tested.
 /// </param>
 /// <param name="Refuters">The checkers whose verdict was not valid.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict, ImmutableArray<string> Refuters)
+internal sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict, ImmutableArray<string> Refuters)
 {
     /// <summary>Maps a checker to the counter that shows whether it had anything relevant to check.</summary>
     private static readonly Dictionary<string, string> Evidence = new(StringComparer.Ordinal)

@@ -1,9 +1,6 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum ExpectationStatus
+internal enum ExpectationStatus
 {
     /// <summary>The expectation was tested and not violated.</summary>
     Held,

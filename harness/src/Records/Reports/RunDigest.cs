@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// Formats a run's final console summary: new causes, known issues, untested items, replay command and verdict. Paths
 /// and commands are not wrapped, so that they can be copied.
 /// </summary>
-public static class RunDigest
+internal static class RunDigest
 {
     /// <summary>
     /// The summary's line budget, which leaves room for preceding progress lines on a 25-line screen.

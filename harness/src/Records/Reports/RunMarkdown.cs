@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>Formats a run as a Markdown CI job summary, with new causes first and known issues collapsed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RunMarkdown
+internal static class RunMarkdown
 {
     private const int MaxItems = 10;
     private const int MaxText = 600;

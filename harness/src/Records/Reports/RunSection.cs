@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>Formats the summary's description of a run's settings, build and timing.</summary>
-public static class RunSection
+internal static class RunSection
 {
     /// <summary>The name of the timeline note that records the driver.</summary>
     public const string DriverNote = "driver";

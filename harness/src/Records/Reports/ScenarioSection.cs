@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>Formats a scenario's expectations and their results. Empty for a random plan.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ScenarioSection
+internal static class ScenarioSection
 {
     public static IEnumerable<string> Lines(StoredRun run, RunVerdict verdict)
     {

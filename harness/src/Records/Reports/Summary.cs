@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// <summary>
 /// Formats a run's <c>summary.txt</c>: the verdict first, then causes, settings, findings and events.
 /// </summary>
-public static class Summary
+internal static class Summary
 {
     public static string Of(StoredRun run, RunVerdict verdict)
     {

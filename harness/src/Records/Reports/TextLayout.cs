@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>Fits text of any length and content into a few lines of a terminal.</summary>
-public static class TextLayout
+internal static class TextLayout
 {
     public const int Width = 120;
 

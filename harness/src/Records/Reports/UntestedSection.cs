@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>Formats the items that a run did not test, with reasons.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class UntestedSection
+internal static class UntestedSection
 {
     public static IEnumerable<string> Lines(RunVerdict verdict) =>
         InOrder(verdict).Select(untested => $"{Word(untested.Reason),-21} {untested.Name}: {untested.Why.ReplaceLineEndings(" ")}");

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="Started">When its first run began.</param>
 /// <param name="IsOver">Whether it is done; one that was cut off goes on with the same command.</param>
 /// <param name="Runs">Its runs, in the order of time.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CampaignCard(string Id, string Name, string Shard, DateTimeOffset Started, bool IsOver, ImmutableArray<CampaignCard.Run> Runs)
+internal sealed record CampaignCard(string Id, string Name, string Shard, DateTimeOffset Started, bool IsOver, ImmutableArray<CampaignCard.Run> Runs)
 {
     /// <summary>The campaign's result; null until its reports are written.</summary>
     [JsonInclude]

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="Mechanism">The stable name of the failure mode.</param>
 /// <param name="What">A phrase that describes the failure mode.</param>
 /// <param name="Nodes">The nodes that show it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CardCause(string Mechanism, string What, ImmutableArray<string> Nodes)
+internal sealed record CardCause(string Mechanism, string What, ImmutableArray<string> Nodes)
 {
     public string? Signature { get; init; }
 

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
 /// <summary>A run's entry in the web UI's list, limited to data that is cheap to read.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunCard
+internal sealed record RunCard
 {
     /// <summary>The run's folder in the store, as <c>NAME/TIME</c>.</summary>
     public required string Id { get; init; }

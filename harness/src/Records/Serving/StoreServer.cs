@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
 /// <summary>A read-only local web server for browsing a store's runs.</summary>
-public sealed class StoreServer : IAsyncDisposable
+internal sealed class StoreServer : IAsyncDisposable
 {
     private readonly WebApplication _application;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Trends;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="Causes">Since when, and until when, each cause has shown.</param>
 /// <param name="Kinds">How the runs of each scenario ended.</param>
 /// <param name="Speeds">How fast each phase was with each commit.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TrendPage(
+internal sealed record TrendPage(
     string Archive, ImmutableArray<TrendPage.Run> Runs, ImmutableArray<TrendPage.Cause> Causes, ImmutableArray<KindTrend> Kinds, ImmutableArray<SpeedTrend> Speeds)
 {
     private const int MostRuns = 1_000;

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-public interface IShrinkObserver
+internal interface IShrinkObserver
 {
     /// <summary>Called before a plan runs. Not called for results replayed from the journal.</summary>
     void Tries(Plan plan);

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 /// <param name="Rollout">Steps of the rollout.</param>
 /// <param name="Time">The estimated duration.</param>
 /// <param name="Rate">Operations a second.</param>
-public sealed record PlanSize(int Faults, int Rollout, TimeSpan Time, int Clients, int Rate)
+internal sealed record PlanSize(int Faults, int Rollout, TimeSpan Time, int Clients, int Rate)
 {
     public static PlanSize Of(Plan plan) => new(
         plan.Steps.OfType<FaultBeginStep>().Count(), plan.Steps.OfType<RolloutStep>().Count(), PlanTimes.Estimate(plan), plan.Settings.Concurrency, plan.Settings.Rate);

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 /// <param name="Plan">The plan; the one that was given if none is smaller.</param>
 /// <param name="Shown">The number of measurement runs that reproduced the failure.</param>
 /// <param name="Runs">The number of measurement runs. Search runs are excluded to avoid selection bias.</param>
-public sealed record ShrinkResult(Plan Plan, int Shown, int Runs)
+internal sealed record ShrinkResult(Plan Plan, int Shown, int Runs)
 {
     /// <summary>Whether the budget or a stop ended the search or the measurement before it was done.</summary>
     public bool IsCutShort { get; init; }

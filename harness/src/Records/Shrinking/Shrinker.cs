@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 /// repeats. Then measures the result, falling back to larger plans or more clients if it is unreliable.
 /// </remarks>
 /// <param name="run">Runs a plan once; the digest of the plan is filled in here.</param>
-public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, Journal<Showing> journal, IShrinkObserver observer, TimeProvider time)
+internal sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, Journal<Showing> journal, IShrinkObserver observer, TimeProvider time)
 {
     /// <summary>The number of consecutive reproductions required to accept a smaller plan.</summary>
     private const int Confirmations = 3;

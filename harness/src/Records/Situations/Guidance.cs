@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Situations;
 /// Coverage-guided plan selection, which prefers plans with rarely tested situations, workloads and faults.
 /// </summary>
 /// <param name="reached">How many earlier runs reached each situation.</param>
-public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
+internal sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
 {
     /// <summary>
     /// The novelty score of a feature that this campaign has not used yet. For comparison, a newly covered situation

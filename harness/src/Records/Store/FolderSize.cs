@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// <summary>
 /// Measures and formats a folder's apparent size. Holes in sparse files count, and symlinks are not followed.
 /// </summary>
-public static class FolderSize
+internal static class FolderSize
 {
     public static long Measure(string folder)
     {

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// A durable, append-only JSON Lines log that makes long-running work resumable. A torn last line is discarded on
 /// opening.
 /// </summary>
-public sealed class Journal<T> : IDisposable
+internal sealed class Journal<T> : IDisposable
     where T : class
 {
     /// <summary>The writer's lock file, separate so that the journal stays readable.</summary>

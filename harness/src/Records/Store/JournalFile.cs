@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using System.Text.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>Reads the file of a <see cref="Journal{T}"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JournalFile
+internal static class JournalFile
 {
     /// <summary>
     /// Reads the complete entries, even while another process writes. Returns none if the file is missing.

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// Shrinks a finished run's disks only as far as needed: trims trailing zeros, then compresses node folders and mid-run
 /// captures, then large files of the final captures, then the rest.
 /// </summary>
-public static class RunCompaction
+internal static class RunCompaction
 {
     /// <summary>The target size of a run. Files are compressed only if trimming zeros does not reach it.</summary>
     public const long TargetBytes = 50_000_000;

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>The paths of one run's files.</summary>
 /// <param name="Root">The run's folder, <c>store/NAME/TIME</c>.</param>
-public sealed record RunFolder(string Root)
+internal sealed record RunFolder(string Root)
 {
     /// <summary>The format of the start time in run folder names.</summary>
     internal const string TimeFormat = "yyyyMMdd'T'HHmmss.fff'Z'";

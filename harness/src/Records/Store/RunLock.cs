@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// Marks a run as in use, with flock(2) on its folder. That needs no file and ends with the process. Where the folder
 /// cannot be locked at all, the lock is granted and protects nothing.
 /// </summary>
-public sealed partial class RunLock : IDisposable
+internal sealed partial class RunLock : IDisposable
 {
     private const int ReadOnlyCloseOnExec = 0x80000;
     private const int Shared = 1;

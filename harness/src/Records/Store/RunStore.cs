@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>The folder of all runs, <c>store/&lt;name&gt;/&lt;time&gt;/</c>, with <c>store/latest</c> pointing to the newest.</summary>
-public sealed partial class RunStore(string root)
+internal sealed partial class RunStore(string root)
 {
     private const string LatestLink = "latest";
     private const string LockFile = ".lock";

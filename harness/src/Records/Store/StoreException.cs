@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// Thrown when the store is unusable or a folder holds no run. The message gives the cause and remedy in one line; the
 /// CLI exits with code 254.
 /// </summary>
-public sealed class StoreException : Exception
+internal sealed class StoreException : Exception
 {
     public StoreException()
     {

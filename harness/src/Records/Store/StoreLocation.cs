@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>Where runs are stored by default, and how they stay out of a git repository.</summary>
-public static class StoreLocation
+internal static class StoreLocation
 {
     private const string Usual = "store";
     private const string Alternative = "jepsen-store";

@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>A run loaded from its folder, which may be incomplete if the suite was killed.</summary>
-public sealed record StoredRun
+internal sealed record StoredRun
 {
     internal const string DeniedRemedy =
         "If another user made the run, use sudo, or take the store over: sudo chown -R \"$USER\" STORE";

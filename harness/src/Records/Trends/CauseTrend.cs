@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 /// <param name="First">The first of them.</param>
 /// <param name="Last">The last of them.</param>
 /// <param name="Since">How many runs of the same kind as the last one came after it, without showing it.</param>
-public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutline First, RunOutline Last, int Since)
+internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutline First, RunOutline Last, int Since)
 {
     /// <summary>
     /// The cause's signature. Null if only earlier releases archived it, in which case its failure mode identifies it.

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 
 /// <summary>How the runs of one scenario, or of random plans under one name, ended.</summary>
 /// <param name="Name">The scenario or the name, and the planted defect if there is one.</param>
-public sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, int Unknown)
+internal sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, int Unknown)
 {
     /// <summary>The number of runs that repeated an earlier one on the same commit.</summary>
     public required int Repeated { get; init; }

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 /// <param name="PerSecond">Operations that succeeded in a second.</param>
 /// <param name="Median">The median of the runs' medians, in milliseconds; null if nothing succeeded.</param>
 /// <param name="Percentile99">The median of the runs' 99th percentiles.</param>
-public sealed record SpeedTrend(string? Commit, string Phase, string Function, int Runs, double PerSecond, double? Median, double? Percentile99)
+internal sealed record SpeedTrend(string? Commit, string Phase, string Function, int Runs, double PerSecond, double? Median, double? Percentile99)
 {
     /// <summary>Aggregates measurements by commit, phase and operation, in order of first appearance.</summary>
     public static IEnumerable<SpeedTrend> Of(IEnumerable<RunSpeed> speeds) =>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// Captures the disks of nodes that a fault keeps down. A failed or late capture is recorded without ending the run,
 /// and delays healing by at most <see cref="Grace"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline timeline, TimeProvider time) : IDisposable
+internal sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline timeline, TimeProvider time) : IDisposable
 {
     /// <summary>
     /// How long healing waits for a running capture, which takes 0.5 to 10 s depending on load. It is generous because

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 
@@ -7,8 +6,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// <summary>
 /// Waits for log growth, leaders and log lines. Unlike fixed delays, these triggers adapt to a busy machine.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class EventWatch(ICluster cluster, IClusterControl control, TimeProvider time)
+internal sealed class EventWatch(ICluster cluster, IClusterControl control, TimeProvider time)
 {
     private const int TailLines = 200;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -13,8 +12,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>Injects and heals the faults of a plan, and records both, and whether each fault counts as tested.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FaultDriver(FaultScene scene, Timeline timeline)
+internal sealed class FaultDriver(FaultScene scene, Timeline timeline)
 {
     /// <summary>How long a fault waits for conflicting faults to end.</summary>
     private static readonly TimeSpan BudgetTimeout = TimeSpan.FromSeconds(10);

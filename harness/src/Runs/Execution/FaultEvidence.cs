@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-public sealed class FaultEvidence(Timeline timeline) : IFaultEvidence
+internal sealed class FaultEvidence(Timeline timeline) : IFaultEvidence
 {
     public void Forbidden(INode node, string call, GrpcException? refusal) =>
         timeline.RecordData(RunEventKind.ForbiddenCall, call, [node.Id], refusal switch

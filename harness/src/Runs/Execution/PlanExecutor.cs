@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -23,8 +22,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// their effect. Rollout steps go to <c>RolloutDriver</c>. <see cref="StallWatch"/> ends the plan early if the log
 /// stops growing.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver captures, RolloutDriver rollout, EventWatch events, TimeProvider time)
+internal sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver captures, RolloutDriver rollout, EventWatch events, TimeProvider time)
 {
     /// <summary>How long a rollout step is retried.</summary>
     private static readonly TimeSpan RolloutLimit = TimeSpan.FromSeconds(30);

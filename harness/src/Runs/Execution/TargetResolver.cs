@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>Resolves fault targets, such as <c>leader</c>, to node ids at injection time.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TargetResolver(ICluster cluster, IClusterControl control, Func<string, ImmutableArray<string>> hurtBy)
+internal sealed class TargetResolver(ICluster cluster, IClusterControl control, Func<string, ImmutableArray<string>> hurtBy)
 {
     /// <summary>How long to wait for a leader: two elections of up to 4 s each.</summary>
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(8);

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Logs;
 /// Records operations to <c>history.jsonl</c>, each invocation before it is sent. Thread-safe. The generator runs under
 /// the lock, so that it knows the operation's index.
 /// </summary>
-public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload workload, Action<Operation> write)
+internal sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload workload, Action<Operation> write)
 {
     private readonly Lock _lock = new();
     private long _next;

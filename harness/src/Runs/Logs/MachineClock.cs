@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Logs;
 /// Detects jumps of the host's wall clock, as from NTP or a VM migration. They make TTLs expire early or late through
 /// no fault of the nodes.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MachineClock(Timeline timeline, TimeProvider time)
+internal sealed class MachineClock(Timeline timeline, TimeProvider time)
 {
     /// <summary>The smallest jump that is recorded, below the tolerated clock skew between nodes.</summary>
     private static readonly TimeSpan MinJump = TimeSpan.FromMilliseconds(250);

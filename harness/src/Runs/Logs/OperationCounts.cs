@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
-public readonly record struct OperationCounts(long Ok, long Fail, long Info)
+internal readonly record struct OperationCounts(long Ok, long Fail, long Info)
 {
     public static OperationCounts operator -(OperationCounts later, OperationCounts earlier) => later.Subtract(earlier);
 

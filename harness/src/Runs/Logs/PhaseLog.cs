@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Logs;
 /// <summary>
 /// Tracks the latest confirmed rollout phase. A write belongs to the phase that was current at its invocation.
 /// </summary>
-public sealed class PhaseLog(Timeline timeline)
+internal sealed class PhaseLog(Timeline timeline)
 {
     private volatile int _current = -1;
 

@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
 /// <summary>The monotonic clock shared by a run's history and timeline.</summary>
-public sealed class RunClock(TimeProvider time)
+internal sealed class RunClock(TimeProvider time)
 {
     private readonly long _start = time.GetTimestamp();
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
 /// <summary>Records a run's events, other than client operations, to <c>timeline.jsonl</c>. Thread-safe.</summary>
-public sealed class Timeline(RunClock clock, Action<RunEvent> write)
+internal sealed class Timeline(RunClock clock, Action<RunEvent> write)
 {
     private readonly Lock _lock = new();
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Waits until every running node has applied the leader's commit index, so that disks can be compared. TCP backoff can
 /// delay this well after a partition heals. Nodes that time out or stall are recorded.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
+internal sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
     /// <summary>
     /// The catch-up timeout, which covers TCP backoff after a one-minute partition plus a snapshot transfer.

@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>Detects and records unexpected node exits, and restarts each node a limited number of times.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline timeline, TimeProvider time)
+internal sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {
     private const int MaxRevivals = 5;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);

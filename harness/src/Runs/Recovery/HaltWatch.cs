@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Detects nodes whose process still runs with closed ports, as after a failed apply. Records the halt as an exit with
 /// its fatal log line, then kills and restarts the node.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKeeper keeper, Timeline timeline, TimeProvider time)
+internal sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {
     /// <summary>
     /// The number of consecutive failed connections that indicates a halt. A busy node responds late, but keeps its

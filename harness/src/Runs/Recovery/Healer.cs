@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -6,8 +5,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>Heals all links, resumes paused nodes, and tries to recover stopped ones at the end of a run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Healer(ICluster cluster, NodeKeeper keeper, Timeline timeline)
+internal sealed class Healer(ICluster cluster, NodeKeeper keeper, Timeline timeline)
 {
     /// <summary>
     /// The recovery timeout. It allows for the other nodes to start and elect a leader from which a sidecar can be

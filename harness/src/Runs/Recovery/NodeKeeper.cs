@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -14,8 +13,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// The node supervisor: starts nodes, repairs or replaces those that refuse to start, and records each action. Tracks
 /// each node in a <see cref="NodeStatus"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeKeeper : INodeKeeper
+internal sealed class NodeKeeper : INodeKeeper
 {
     private const int MinNodesToReplace = 3;
 

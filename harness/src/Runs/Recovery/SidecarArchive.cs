@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -13,8 +12,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Archives each node's sidecars by applied index, so that a fault can restore a stale one. Also tracks what the node
 /// has applied, since a rebuilt or snapshot-supplied sidecar can be ahead of its store.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SidecarArchive(IClusterControl control, RunClock clock) : ISidecarArchive
+internal sealed class SidecarArchive(IClusterControl control, RunClock clock) : ISidecarArchive
 {
     private const int MaxCopies = 64;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);

@@ -5,7 +5,7 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>The admin calls that perform one rollout step. Repeating them with the same keys is idempotent.</summary>
-public interface IRolloutCall
+internal interface IRolloutCall
 {
     /// <summary>One of <see cref="RolloutAction"/>.</summary>
     string Action { get; }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RolloutCaller(ICluster cluster, IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls) : IRolloutCaller
+internal sealed class RolloutCaller(ICluster cluster, IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls) : IRolloutCaller
 {
     public IRolloutCaller Another => new RolloutCaller(cluster, control, RolloutCalls.Create(cluster, control));
 

@@ -7,7 +7,7 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>Creates the calls of one rollout with fresh keys, indexed by action.</summary>
-public static class RolloutCalls
+internal static class RolloutCalls
 {
     public static ImmutableDictionary<string, IRolloutCall> Create(ICluster cluster, IClusterControl control)
     {

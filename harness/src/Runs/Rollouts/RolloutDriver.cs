@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// Performs rollout steps through the current leader, with retries, and records every attempt. Resolves unknown
 /// outcomes by reading the leader's sidecar state.
 /// </summary>
-public sealed class RolloutDriver(
+internal sealed class RolloutDriver(
     IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls, Timeline timeline, PhaseLog phases, TimeProvider time)
 {
     /// <summary>Part of the error with which upstream refuses the Raft cutover on a multi-group cluster.</summary>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
@@ -6,8 +5,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// <summary>
 /// The four data keys of a rollout. They are generated once, because a retry must send the same key under the same id.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RolloutKeys(Func<uint, DataKey> create)
+internal sealed class RolloutKeys(Func<uint, DataKey> create)
 {
     public RolloutKeys(ReadOnlyMemory<byte> kek)
         : this(id => DataKey.Create(id, kek.Span))

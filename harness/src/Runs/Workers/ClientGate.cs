@@ -1,13 +1,11 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>A gate that workers pass before each operation, used to pause a node's clients. Thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClientGate : IClientGate
+internal sealed class ClientGate : IClientGate
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, int> _holds = new(StringComparer.Ordinal);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// A sequence of Jepsen processes on one node, each with its own connection and one operation at a time. An
 /// <see cref="OperationType.Info"/> outcome retires the process, since the operation may still take effect.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClientSession(INode node, IWorkload workload, HistoryLog history, ProcessNumbers numbers) : IAsyncDisposable
+internal sealed class ClientSession(INode node, IWorkload workload, HistoryLog history, ProcessNumbers numbers) : IAsyncDisposable
 {
     /// <summary>
     /// The maximum timeout factor. It grows by one for every two consecutive timeouts, since the node may only be slow.

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>Runs the workload's final reads on the nodes at the end of a run.</summary>
-public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
+internal sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
 {
     private const int ClientsPerNode = 4;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// <summary>
 /// Checks liveness after healing, by writing through each node until it acknowledges or the time limit passes.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
+internal sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
 {
     /// <summary>How long a healed cluster may take until every node serves writes: two elections and a slow start.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>Spaces one worker's operations at a fixed interval, without bursts to catch up after a delay.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Pace(TimeSpan distance, TimeSpan firstDelay, TimeProvider time)
+internal sealed class Pace(TimeSpan distance, TimeSpan firstDelay, TimeProvider time)
 {
     private long _due = time.GetTimestamp() + ToTimestamp(firstDelay, time);
 

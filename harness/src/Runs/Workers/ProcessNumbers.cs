@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>Allocates unique process ids for the history.</summary>
-public sealed class ProcessNumbers
+internal sealed class ProcessNumbers
 {
     private int _next = -1;
 

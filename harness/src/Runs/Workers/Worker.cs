@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -8,8 +7,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Workers;
 /// Performs operations at a set pace until stopped, then finishes the current one. Skips a turn if
 /// <paramref name="choose"/> supplies no operation.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation?> choose, Pace pace, ClientGate gate, TimeProvider time)
+internal sealed class Worker(ClientSession session, Func<OperationSlot, Invocation?> choose, Pace pace, ClientGate gate, TimeProvider time)
 {
     /// <summary>The delay after a failed operation, which avoids flooding a node that fails fast.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(100);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -8,8 +7,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>The workers of a run, assigned to nodes round-robin.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, ClientGate gate, TimeProvider time)
+internal sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, ClientGate gate, TimeProvider time)
 {
     private static readonly TimeSpan DenseSkipPause = TimeSpan.FromMilliseconds(30);
 

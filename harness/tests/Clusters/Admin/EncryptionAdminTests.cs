@@ -6,7 +6,7 @@ using Google.Protobuf;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Admin;
 
 /// <summary>Every call must say what spec §7.1 says: the method's path, and every field in its place.</summary>
-public sealed class EncryptionAdminTests
+internal sealed class EncryptionAdminTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
     private static readonly WriterRegistryEntry Writer = new() { FullNodeId = 77, LocalEpoch = 3 };

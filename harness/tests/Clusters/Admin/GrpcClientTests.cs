@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Admin;
 
-public sealed class GrpcClientTests
+internal sealed class GrpcClientTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
 

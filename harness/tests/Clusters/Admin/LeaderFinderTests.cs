@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Admin;
 
 [Category("Slow")]
-public sealed class LeaderFinderTests
+internal sealed class LeaderFinderTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(2);
     private TestFolder _folder = null!;

@@ -3,7 +3,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Admin;
 
-public sealed class RaftAdminTests
+internal sealed class RaftAdminTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Admin;
 
-public sealed class RegistrationTimerTests
+internal sealed class RegistrationTimerTests
 {
     [Test]
     public async Task The_wait_begins_again_with_a_new_key_and_without_a_leader([Values] bool losesLeader)

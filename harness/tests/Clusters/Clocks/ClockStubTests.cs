@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Clocks;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Clocks;
 
 /// <summary>What can be said of a stub on a machine that cannot run it; <see cref="ProcessClockTests"/> run the one that it can.</summary>
-public sealed class ClockStubTests
+internal sealed class ClockStubTests
 {
     private const int Distance = 0x640;
 

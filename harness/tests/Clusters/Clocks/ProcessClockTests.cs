@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Tests.FakeNode;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Clocks;
 
 [Category("Slow")]
-public sealed class ProcessClockTests
+internal sealed class ProcessClockTests
 {
     /// <summary>How long a busy machine may take for an answer; the clock is set by far more.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(5);

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
 [Category("Slow")]
-public sealed class AddedFilesTests
+internal sealed class AddedFilesTests
 {
     [Test]
     public void Only_the_files_of_the_node_itself_are_chosen() => Assert.That(

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Engine;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class ContainerFileTests
+internal class ContainerFileTests
 {
     private const string Call = "/v1.41/containers/abc/archive";
     private FakeEngine _engine = null!;

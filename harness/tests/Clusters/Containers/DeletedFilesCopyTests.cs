@@ -6,7 +6,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
 [Category("Slow")]
-public sealed class DeletedFilesCopyTests
+internal sealed class DeletedFilesCopyTests
 {
     private const string Text = "deleted but still on the disk";
 

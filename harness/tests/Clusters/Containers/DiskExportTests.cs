@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public sealed class DiskExportTests
+internal sealed class DiskExportTests
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private readonly TestFolder _folder = new();

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
 /// <summary>Three containers of the reference node on a real Engine. The tests share one cluster and leave it running.</summary>
 [Category("Slow")]
-public sealed class DockerClusterTests
+internal sealed class DockerClusterTests
 {
     private const UnixFileMode Shared = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public class EndedConnectionsTests
+internal class EndedConnectionsTests
 {
     [Test]
     public void Both_ends_of_a_connection_parse_as_one_and_error_lines_are_ignored()

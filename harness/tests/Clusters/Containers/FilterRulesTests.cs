@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public sealed class FilterRulesTests
+internal sealed class FilterRulesTests
 {
     private static readonly FilterPeer Peer = new("n2", System.Net.IPAddress.Parse("10.192.0.12"));
 

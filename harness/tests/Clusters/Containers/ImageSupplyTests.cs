@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public sealed class ImageSupplyTests
+internal sealed class ImageSupplyTests
 {
     private const string Pull = "POST /v1.41/images/create";
     private const string Build = "POST /v1.41/build";

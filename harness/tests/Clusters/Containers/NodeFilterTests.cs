@@ -10,7 +10,7 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public sealed class NodeFilterTests
+internal sealed class NodeFilterTests
 {
     [Test]
     public async Task A_host_reboot_restores_the_current_isolation([Values] bool isIsolated)

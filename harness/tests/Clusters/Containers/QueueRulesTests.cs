@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public sealed class QueueRulesTests
+internal sealed class QueueRulesTests
 {
     private static readonly FilterPeer N2 = new("n2", IPAddress.Parse("10.192.0.12"));
     private static readonly FilterPeer N3 = new("n3", IPAddress.Parse("10.192.0.13"));

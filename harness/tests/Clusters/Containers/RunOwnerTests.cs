@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
-public sealed class RunOwnerTests
+internal sealed class RunOwnerTests
 {
     [Test]
     public void A_run_owner_round_trips_through_its_label() => Assert.That(RunOwner.Parse(RunOwner.Own.ToString()), Is.EqualTo(RunOwner.Own));

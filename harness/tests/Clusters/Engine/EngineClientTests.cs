@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine;
 
-public sealed class EngineClientTests
+internal sealed class EngineClientTests
 {
     private FakeEngine _engine = null!;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine;
 
-public sealed class LogTimeTests
+internal sealed class LogTimeTests
 {
     [TestCase("1970-01-01T00:00:02.123456789Z", 2, 123_456_789)]
     [TestCase("1970-01-01T00:00:02.5Z", 2, 500_000_000)]

@@ -20,7 +20,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Go;
 [TestFixture("process")]
 [TestFixture("docker")]
 [NUnit.Framework.Category("Slow")]
-public sealed class GoNodeTests(string driver)
+internal sealed class GoNodeTests(string driver)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly string[] BuildFlags = ["-race", "-gcflags=all=-N -l -dwarf=false"];

@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.KeyServices;
 
 [Category("Slow")]
-public sealed class KeyServiceTests
+internal sealed class KeyServiceTests
 {
     private static readonly byte[] Key = [.. Enumerable.Range(1, 32).Select(number => (byte)number)];
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Keys;
 
-public sealed class KeysTests
+internal sealed class KeysTests
 {
     private static readonly byte[] Kek = RandomNumberGenerator.GetBytes(32);
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Keys;
 
-public class SidecarRebuildTests
+internal class SidecarRebuildTests
 {
     private static readonly MemoryCluster.MemorySidecar Leaders = new(38, Storage: 1, Raft: 2, StorageEnvelope: true, RaftCutover: 38);
 

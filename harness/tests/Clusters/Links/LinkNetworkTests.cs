@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Harness.Tests.Clusters.Links.LinkedPair;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Links;
 
-public sealed class LinkNetworkTests
+internal sealed class LinkNetworkTests
 {
     private LinkedPair _pair = null!;
 

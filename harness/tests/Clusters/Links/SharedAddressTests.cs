@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Links;
 
-public class SharedAddressTests
+internal class SharedAddressTests
 {
     [Test]
     public async Task A_connection_to_a_shared_address_obeys_the_links_of_its_opener()

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Harness.Tests.Clusters.Links.LinkedPair;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Links;
 
 /// <summary>On a clock that the test moves, so that nothing depends on the machine's speed.</summary>
-public sealed class SlowLinkTests
+internal sealed class SlowLinkTests
 {
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(100);
     private ManualTime _time = null!;

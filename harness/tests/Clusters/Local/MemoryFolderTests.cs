@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
-public class MemoryFolderTests
+internal class MemoryFolderTests
 {
     [Test]
     public async Task The_files_take_the_place_of_the_link_and_nothing_stays_in_memory()

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
-public sealed class PortReservationTests
+internal sealed class PortReservationTests
 {
     [Test]
     public void A_node_may_listen_on_a_reserved_port_again_and_again()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
-public sealed class ProcessClusterTests
+internal sealed class ProcessClusterTests
 {
     private TestFolder _folder = null!;
 

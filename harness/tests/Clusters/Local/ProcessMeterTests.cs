@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
-public sealed class ProcessMeterTests
+internal sealed class ProcessMeterTests
 {
     [Test]
     public async Task Profiles_are_saved_in_the_run_folder([Values] bool inMemory)

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
-public sealed class ProcessNodeTests
+internal sealed class ProcessNodeTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
     private TestFolder _folder = null!;

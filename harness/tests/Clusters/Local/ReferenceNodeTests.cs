@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
 /// <summary>The process cluster with the reference node: what the fake one cannot show.</summary>
 [Category("Slow")]
-public sealed class ReferenceNodeTests
+internal sealed class ReferenceNodeTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
     private TestFolder _folder = null!;

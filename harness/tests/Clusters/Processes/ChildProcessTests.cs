@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class ChildProcessTests
+internal sealed class ChildProcessTests
 {
     private readonly ConcurrentQueue<string> _log = new();
     private TestFolder _folder = null!;

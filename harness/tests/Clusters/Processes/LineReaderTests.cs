@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class LineReaderTests
+internal sealed class LineReaderTests
 {
     [TestCase("", "")]
     [TestCase("one", "one")]

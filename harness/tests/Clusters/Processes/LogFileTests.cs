@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class LogFileTests
+internal sealed class LogFileTests
 {
     private TestFolder _folder = null!;
 

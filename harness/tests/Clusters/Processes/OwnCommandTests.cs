@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class OwnCommandTests
+internal sealed class OwnCommandTests
 {
     [TestCase("artifacts/bin/elastickv-jepsen", ExpectedResult = "artifacts/bin/elastickv-jepsen")]
     [TestCase("elastickv-jepsen", ExpectedResult = "elastickv-jepsen")]

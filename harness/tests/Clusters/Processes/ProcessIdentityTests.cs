@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class ProcessIdentityTests
+internal sealed class ProcessIdentityTests
 {
     [Test]
     public void The_current_process_is_alive_and_has_a_stable_identity()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class ProcessRegistryTests
+internal sealed class ProcessRegistryTests
 {
     private TestFolder _folder = null!;
     private Process _sleeper = null!;

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 
-public sealed class TemporaryFolderTests
+internal sealed class TemporaryFolderTests
 {
     [Test]
     public void Cleanup_removes_only_the_folders_of_dead_processes()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Volumes;
 
 [Category("Slow")]
-public sealed class NodeVolumeTests
+internal sealed class NodeVolumeTests
 {
     [Test]
     public async Task Writes_fail_on_a_full_disk_until_space_is_freed()

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Volumes;
 
 /// <summary>Moments at which a suite can be killed and nothing is mounted.</summary>
 [Category("Exclusive")]
-public sealed class VolumeLeftoversTests
+internal sealed class VolumeLeftoversTests
 {
     private const string NameOfADeadOne = "elastickv-jepsen-999999999-1-n1";
 

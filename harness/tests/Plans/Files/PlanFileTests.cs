@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Tests.Plans.Files;
 
-public class PlanFileTests
+internal class PlanFileTests
 {
     private string _file = "";
 

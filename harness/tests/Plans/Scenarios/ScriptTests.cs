@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 namespace Elastickv.Jepsen.Harness.Tests.Plans.Scenarios;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class ScriptTests
+internal class ScriptTests
 {
     private readonly Script _script = new(3, 7);
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Tests.Plans.Seeds;
 
-public class SeededRandomTests
+internal class SeededRandomTests
 {
     /// <summary>The published first outputs of SplitMix64 for the seed 1234567.</summary>
     [Test]

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
 /// <summary>What every archive does, whatever it stands on.</summary>
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-public abstract class ArchiveTests
+internal abstract class ArchiveTests
 {
     /// <summary>A new one, with nothing in it, not even tables.</summary>
     private protected abstract SqlArchive New();

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
-public class PhaseSpeedsTests
+internal class PhaseSpeedsTests
 {
     private const long Second = 1_000_000_000;
 

@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
-public class PostgresAddressTests
+internal class PostgresAddressTests
 {
     [TestCase("postgres://ann:p%40ss%3A@db.example:6432/runs?sslmode=verify-full&application_name=ci", "Host=db.example;Port=6432;Username=ann;Password=p@ss:;Database=runs;SSL Mode=VerifyFull;Application Name=ci")]
     [TestCase("postgresql://db", "Host=db")]

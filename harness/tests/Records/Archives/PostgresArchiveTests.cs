@@ -5,7 +5,7 @@ using Npgsql;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
 [Category("Slow")]
-public sealed class PostgresArchiveTests : ArchiveTests, IDisposable
+internal sealed class PostgresArchiveTests : ArchiveTests, IDisposable
 {
     private PostgresServer? _server;
     private int _databases;

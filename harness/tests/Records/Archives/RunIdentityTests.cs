@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RunIdentityTests : IDisposable
+internal sealed class RunIdentityTests : IDisposable
 {
     private const string Note = """{"time":0,"kind":"note","name":"driver","nodes":[],"detail":"driver process"}""";
 

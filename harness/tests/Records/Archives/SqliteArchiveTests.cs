@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
-public sealed class SqliteArchiveTests : ArchiveTests, IDisposable
+internal sealed class SqliteArchiveTests : ArchiveTests, IDisposable
 {
     private readonly TestFolder _folder = new();
 

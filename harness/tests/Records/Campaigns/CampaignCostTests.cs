@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
-public sealed class CampaignCostTests
+internal sealed class CampaignCostTests
 {
     [TestCase(0.95, 1.05, Verdict.Valid, "Kept")]
     [TestCase(0.70, 0.91, Verdict.Valid, "NotTested")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CampaignFolderTests : IDisposable
+internal sealed class CampaignFolderTests : IDisposable
 {
     private static readonly Dictionary<string, string> Gate = new(StringComparer.Ordinal) { ["campaign"] = "gate", ["node"] = "1" };
 

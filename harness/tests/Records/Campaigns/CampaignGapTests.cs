@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
-public class CampaignGapTests
+internal class CampaignGapTests
 {
     private static readonly CampaignRun Quiet = CampaignSample.Run("quiet");
     private static readonly CampaignRun Other = CampaignSample.Run("other");

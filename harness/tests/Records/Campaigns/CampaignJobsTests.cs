@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 /// <summary>The runner with two jobs. Each run lasts until the test ends it.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CampaignJobsTests : IDisposable, ICampaignObserver
+internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
 {
     private readonly TestFolder _folder = new();
     private readonly List<string> _events = [];

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
+internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
 {
     private readonly TestFolder _folder = new();
     private readonly ManualTime _time = new();

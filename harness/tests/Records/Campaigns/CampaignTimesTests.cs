@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
-public sealed class CampaignTimesTests
+internal sealed class CampaignTimesTests
 {
     [TestCase(1, false)]
     [TestCase(25, true)]

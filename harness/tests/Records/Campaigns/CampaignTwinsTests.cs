@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
-public sealed class CampaignTwinsTests
+internal sealed class CampaignTwinsTests
 {
     [TestCase(TwinReport.Clear, 1, false, Verdict.Valid, "Kept")]
     [TestCase(TwinReport.Clear, 0, false, Verdict.Unknown, "NotTested")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RunUnderWayTests : IDisposable
+internal sealed class RunUnderWayTests : IDisposable
 {
     private readonly TestFolder _store = new();
     private readonly CampaignFolder _campaign;

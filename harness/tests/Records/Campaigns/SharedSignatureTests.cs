@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 /// <summary>Two known issues have one signature, and a comparison blames only the second.</summary>
-public sealed class SharedSignatureTests
+internal sealed class SharedSignatureTests
 {
     private const string Signature = "stale-read", Innocent = "U-1 link", Blamed = "U-2 link";
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
-public sealed class StarvedRunTests
+internal sealed class StarvedRunTests
 {
     [TestCase(null, Verdict.Unknown, Verdict.Valid)]
     [TestCase("known", Verdict.Unknown, Verdict.Valid)]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Judging;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Judging;
 
-public class EarlyFindingsTests
+internal class EarlyFindingsTests
 {
     private static readonly RunEvent Tampered = new(1_000_000_000, RunEventKind.Tampered, StartReason.WipedSidecar, ["n2"], null);
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Judging;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Judging;
 
-public sealed class FullStoreTests
+internal sealed class FullStoreTests
 {
     private const long Second = 1_000_000_000;
 

@@ -8,7 +8,7 @@ using static Elastickv.Jepsen.Harness.Tests.Plans.PlanSample;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Judging;
 
-public sealed class OverlapCheckerTests
+internal sealed class OverlapCheckerTests
 {
     [TestCase("rotate-storage", 9, Verdict.Valid)]
     [TestCase("rotate-storage", 11, Verdict.Unknown)]

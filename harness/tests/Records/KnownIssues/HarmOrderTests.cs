@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.KnownIssues;
 
-public sealed class HarmOrderTests
+internal sealed class HarmOrderTests
 {
     [Test]
     public void Bugs_are_sorted_by_harm_and_grouped_by_root_cause()

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.KnownIssues;
 
-public sealed class IssueReferenceTests
+internal sealed class IssueReferenceTests
 {
     [TestCase("issue 12 https://example.org/12", "issue 12", "https://example.org/12")]
     [TestCase("issue 12 ", "issue 12", null)]

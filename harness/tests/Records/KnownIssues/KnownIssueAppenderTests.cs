@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.KnownIssues;
 
-public sealed class KnownIssueAppenderTests
+internal sealed class KnownIssueAppenderTests
 {
     private const string Old = """{"id": "ä", "link": "]", "signature": ["old"]}""";
 

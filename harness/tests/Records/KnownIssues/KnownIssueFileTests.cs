@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 namespace Elastickv.Jepsen.Harness.Tests.Records.KnownIssues;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class KnownIssueFileTests : IDisposable
+internal sealed class KnownIssueFileTests : IDisposable
 {
     private readonly TestFolder _folder = new();
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Pruning;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class StorePrunerTests : IDisposable
+internal sealed class StorePrunerTests : IDisposable
 {
     private static readonly PrunePolicy Everything = new() { Keep = 0, IncludesInvalid = true };
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Replay;
 
-public sealed class PortableCommandTests
+internal sealed class PortableCommandTests
 {
     [TestCase("scenario", "/ci/repo/tests/a.json", "./tests/a.json")]
     [TestCase("--node-binary", "/ci/repository/it's a node", "./it's a node")]

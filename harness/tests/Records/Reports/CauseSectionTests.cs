@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
-public sealed class CauseSectionTests
+internal sealed class CauseSectionTests
 {
     private static readonly Cause Crash = new(
         "node-died",

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
-public class ExpectationOutcomeTests
+internal class ExpectationOutcomeTests
 {
     private static readonly ScenarioCard Card = new("s", ["H-01"], [new("Starts.", ["refusals"]), new("Lives.", ["refusals", "live"]), new("Is seen.", ["coverage"])]);
 

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Harness.Tests.Records.Reports.FailedRunSample;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
-public sealed class RunDigestTests
+internal sealed class RunDigestTests
 {
     [Test]
     public void A_cause_shows_its_description_node_preceding_fault_and_proof() => Assert.That(

@@ -6,7 +6,7 @@ using static Elastickv.Jepsen.Harness.Tests.Records.Reports.OutcomeSample;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
-public sealed class RunOverviewTests
+internal sealed class RunOverviewTests
 {
     [Test]
     public void Every_text_report_states_the_outcome_of_the_exit_code()

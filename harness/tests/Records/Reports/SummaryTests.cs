@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
-public class SummaryTests
+internal class SummaryTests
 {
     private static readonly CheckResult Valid = Result("durable", Verdict.Valid);
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-public sealed class StoreServerTests : IDisposable
+internal sealed class StoreServerTests : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly HttpClient _client = new();

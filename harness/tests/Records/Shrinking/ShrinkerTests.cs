@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Shrinking;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class ShrinkerTests : IDisposable, IShrinkObserver
+internal sealed class ShrinkerTests : IDisposable, IShrinkObserver
 {
     private static readonly Plan Long = PlanGenerator.Generate(11, PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(70) }, PlanSample.Faults);
 

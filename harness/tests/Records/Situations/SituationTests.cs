@@ -14,7 +14,7 @@ using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Situations;
 
-public sealed class SituationTests
+internal sealed class SituationTests
 {
     private static readonly Plan Plan = PlanSample.Of(
         PlanSample.Kill("f1", FaultTarget.Leader), PlanSample.End("f1"), PlanSample.Begin("f2", new FakeDelay(), "n3"), PlanSample.End("f2"));

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 
-public class HistoryCompressionTests
+internal class HistoryCompressionTests
 {
     [Test]
     public void A_compressed_history_is_read_whole_and_so_are_its_copies()

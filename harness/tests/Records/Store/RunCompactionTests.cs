@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RunCompactionTests : IDisposable
+internal sealed class RunCompactionTests : IDisposable
 {
     private const string Wal = "data/n1/wal/0.wal";
     private const string Part = ".jepsen-part";

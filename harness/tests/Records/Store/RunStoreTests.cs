@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RunStoreTests : IDisposable
+internal sealed class RunStoreTests : IDisposable
 {
     private static readonly DateTimeOffset Now = new(2026, 8, 22, 10, 11, 12, 345, TimeSpan.Zero);
 

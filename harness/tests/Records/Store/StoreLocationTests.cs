@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 
-public sealed class StoreLocationTests
+internal sealed class StoreLocationTests
 {
     [TestCase("store")]
     [TestCase("store", "store/.gitkeep")]

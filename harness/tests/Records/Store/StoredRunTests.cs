@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class StoredRunTests : IDisposable
+internal sealed class StoredRunTests : IDisposable
 {
     private const string Invocation = """{"index":0,"time":12,"process":3,"type":"invoke","f":"write","key":"r1","value":"a","node":"n1"}""";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Trends;
 
-public class TrendTests
+internal class TrendTests
 {
     [Test]
     public void A_cause_trend_has_its_first_and_last_run_and_the_number_of_runs_since()

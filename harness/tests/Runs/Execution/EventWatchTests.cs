@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Execution;
 
 /// <summary>What happens while a step waits. Each change is made only once the watch has looked at what there was before.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class EventWatchTests
+internal class EventWatchTests
 {
     private readonly MemoryCluster _cluster = new();
     private readonly EventWatch _watch;

@@ -16,7 +16,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Execution;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class PlanExecutorTests : IDisposable
+internal sealed class PlanExecutorTests : IDisposable
 {
     private readonly FastTime _time = new(20);
     private readonly MemoryCluster _cluster = new();

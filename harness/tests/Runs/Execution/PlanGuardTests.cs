@@ -22,7 +22,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Execution;
 /// <summary>What the executor keeps a plan from: avoided moments, endless waits, and a second node down.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Parallelizable(ParallelScope.All)]
-public sealed class PlanGuardTests
+internal sealed class PlanGuardTests
 {
     private static readonly AvoidedFault AfterBootstrap =
         new(AvoidedFault.Restarts) { From = RolloutAction.Bootstrap, Until = RolloutAction.Bootstrap };

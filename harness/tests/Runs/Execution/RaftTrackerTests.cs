@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Runs.Execution;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Execution;
 
-public sealed class RaftTrackerTests
+internal sealed class RaftTrackerTests
 {
     [Test]
     public void An_election_is_reported_once_and_a_deposed_leader_is_ignored()

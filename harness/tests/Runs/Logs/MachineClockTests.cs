@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Logs;
 
-public sealed class MachineClockTests
+internal sealed class MachineClockTests
 {
     [Test]
     public async Task Only_wall_clock_changes_are_recorded_with_their_size()

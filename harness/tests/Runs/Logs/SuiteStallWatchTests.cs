@@ -5,7 +5,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Logs;
 
-public sealed class SuiteStallWatchTests
+internal sealed class SuiteStallWatchTests
 {
     [TestCase(0.2, ExpectedResult = "")]
     [TestCase(3.1, ExpectedResult = "the suite could not run for 3.0 s")]

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Parallelizable(ParallelScope.All)]
-public class CatchUpTests
+internal class CatchUpTests
 {
     private readonly MemoryCluster _cluster = new();
     private readonly FastTime _time = new(20);

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
-public class ExitWatchTests
+internal class ExitWatchTests
 {
     [Test]
     public async Task A_crashed_node_is_recorded_and_restarted_but_a_killed_one_is_not()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
-public sealed class GroupProbeTests
+internal sealed class GroupProbeTests
 {
     [TestCase(new int[0])]
     [TestCase(new[] { 3 })]

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
-public class HaltWatchTests
+internal class HaltWatchTests
 {
     [TestCase(GrpcStatus.Unavailable, "encryption FSM apply requested halt", true)]
     [TestCase(GrpcStatus.Unavailable, "ERROR etcd raft engine shutting down due to error", true)]

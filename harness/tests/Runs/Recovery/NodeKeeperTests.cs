@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class NodeKeeperTests
+internal class NodeKeeperTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
 

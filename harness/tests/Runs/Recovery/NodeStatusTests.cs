@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Runs.Recovery;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
-public class NodeStatusTests
+internal class NodeStatusTests
 {
     private static readonly NodeStatus First = new("n1");
     private static readonly Tampering Wipe = new(StartReason.WipedSidecar, []);

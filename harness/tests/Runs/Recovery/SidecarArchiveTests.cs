@@ -7,7 +7,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class SidecarArchiveTests
+internal class SidecarArchiveTests
 {
     private readonly FakeTimeProvider _time = new();
     private readonly SidecarArchive _archive;

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
-public sealed class StepDownTests
+internal sealed class StepDownTests
 {
     [TestCase(true, ExpectedResult = 1)]
     [TestCase(false, ExpectedResult = 0)]

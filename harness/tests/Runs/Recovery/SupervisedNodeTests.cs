@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
-public class SupervisedNodeTests
+internal class SupervisedNodeTests
 {
     [Test]
     public async Task An_exit_that_is_recorded_late_keeps_its_age()

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 /// <summary>The keeper with a build that has no command to rebuild a sidecar, as the real node.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class UnrepairableBuildTests
+internal class UnrepairableBuildTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class WriterRegistrationsTests
+internal class WriterRegistrationsTests
 {
     private readonly MemoryCluster _cluster = new();
     private readonly FastTime _time = new(20);

@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Rollouts;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class RolloutDriverTests
+internal class RolloutDriverTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 

@@ -4,7 +4,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Rollouts;
 
-public sealed class StateTrailTests
+internal sealed class StateTrailTests
 {
     /// <summary>U-67 excuses only the second. The first fails if a node keeps giving the old key.</summary>
     [Test]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Workarounds;
 
-public sealed class WorkaroundBoundaryTests
+internal sealed class WorkaroundBoundaryTests
 {
     [Test]
     public void No_code_outside_their_folder_names_a_workaround()

@@ -26,7 +26,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Workarounds;
 
 /// <summary>The leader is n1, the bootstrap is entry 10, and the build cannot rebuild a sidecar.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class WorkaroundTests
+internal sealed class WorkaroundTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
     private static readonly Avoidance Issue = new() { Issue = "X-1", Workarounds = Workaround.All };

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Runs.Workers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Workers;
 
-public sealed class BackpressureTests
+internal sealed class BackpressureTests
 {
     [TestCase(5, 1)]
     [TestCase(100, 2)]

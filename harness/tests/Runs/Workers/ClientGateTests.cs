@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Runs.Workers;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Workers;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class ClientGateTests
+internal class ClientGateTests
 {
     private readonly ClientGate _gate = new();
 

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Tests.Fakes;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Workers;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public class ClientSessionTests
+internal class ClientSessionTests
 {
     private readonly MemoryCluster _cluster = new();
     private readonly List<Operation> _operations = [];

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Elastickv.Jepsen.Harness.Tests.Runs.Workers;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CrashSuspectsTests
+internal sealed class CrashSuspectsTests
 {
     private static readonly Completion Ok = new(OperationType.Ok, OperationValue.Nil);
     private static readonly Completion Cut = new(OperationType.Info, OperationValue.Nil, $"{OwnWords.NoAnswer}reset");

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Workers;
 
 /// <summary>The leader is n1. The workload's commands are named after its functions.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class RunClientsTests
+internal sealed class RunClientsTests
 {
     private static readonly PlanSettings Settings = new()
     {

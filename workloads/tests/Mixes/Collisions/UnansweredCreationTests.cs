@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Tests.Aws;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes.Collisions;
 
-public sealed class UnansweredCreationTests
+internal sealed class UnansweredCreationTests
 {
     [Test]
     public void No_request_follows_an_indeterminate_creation([Values("sqs-model", "dynamodb-model", "s3-model")] string name)

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// A counter that begins at 0, with <c>add n</c> (n may be negative), <c>read</c>, and <c>incr</c>, which adds 1 and, where it completed,
 /// carries the sum it returned.
 /// </summary>
-public sealed class CounterModel : IModel<long>
+internal sealed class CounterModel : IModel<long>
 {
     public string Name => "counter";
 

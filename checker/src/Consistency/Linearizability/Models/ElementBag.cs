@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>An immutable multiset with structural sharing and a cached hash.</summary>
-public sealed class ElementBag : IEquatable<ElementBag>
+internal sealed class ElementBag : IEquatable<ElementBag>
 {
     private readonly ImmutableDictionary<OperationValue, int> _counts;
     private readonly int _hash;

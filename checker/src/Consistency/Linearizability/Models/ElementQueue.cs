@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>An immutable queue with structural sharing and a cached hash.</summary>
-public sealed class ElementQueue : IEquatable<ElementQueue>
+internal sealed class ElementQueue : IEquatable<ElementQueue>
 {
     // The base of the rolling hash. It is odd, so it is invertible modulo 2^64.
     private const ulong Base = 0x9E3779B97F4A7C15;

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>An immutable set with structural sharing and a cached hash.</summary>
-public sealed class ElementSet : IEquatable<ElementSet>
+internal sealed class ElementSet : IEquatable<ElementSet>
 {
     private readonly ImmutableHashSet<OperationValue> _elements;
     private readonly int _hash;

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// One key of a key-value store with <c>get</c>, <c>put v</c> and <c>append v</c>, as in the MIT labs: appending joins texts, and a missing
 /// key reads as the empty text.
 /// </summary>
-public sealed class KeyValueModel : IModel<string>, ILookahead<string>
+internal sealed class KeyValueModel : IModel<string>, ILookahead<string>
 {
     public string Name => "kv";
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// A receive returns the head without removing it, so the head may be redelivered. It may also return nil, since the
 /// head may be in flight. An indeterminate drain deletes everything or nothing.
 /// </summary>
-public sealed class MessageGroupModel : IModel<ElementQueue>
+internal sealed class MessageGroupModel : IModel<ElementQueue>
 {
     public string Name => "message-group";
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// also <c>read</c> and <c>write</c> of a list of pairs <c>[[k v] …]</c>.
 /// </summary>
 /// <param name="nilIsUnknown">Whether a read of nil matches anything, as in Knossos.</param>
-public sealed class MultiRegisterModel(OperationValue initial = default, bool nilIsUnknown = false) : IModel<RegisterMap>
+internal sealed class MultiRegisterModel(OperationValue initial = default, bool nilIsUnknown = false) : IModel<RegisterMap>
 {
     public string Name => "multi-register";
 

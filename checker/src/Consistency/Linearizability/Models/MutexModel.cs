@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>A lock with <c>acquire</c>, which only succeeds while it is free, and <c>release</c>, which only succeeds while it is held (Knossos' mutex).</summary>
-public sealed class MutexModel : IModel<bool>
+internal sealed class MutexModel : IModel<bool>
 {
     public string Name => "mutex";
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// A first-in-first-out queue with <c>enqueue v</c>, <c>dequeue</c>, which returns nil when the queue is empty, and <c>drain</c>, which
 /// dequeues all there is. A dequeue without known outcome may have taken whatever was first.
 /// </summary>
-public sealed class QueueModel : IModel<ElementQueue>
+internal sealed class QueueModel : IModel<ElementQueue>
 {
     public string Name => "queue";
 

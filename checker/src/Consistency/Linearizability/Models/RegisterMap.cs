@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>An immutable map of register values. Absent registers have the initial value.</summary>
-public sealed class RegisterMap : IEquatable<RegisterMap>
+internal sealed class RegisterMap : IEquatable<RegisterMap>
 {
     private readonly ImmutableDictionary<OperationValue, OperationValue> _values;
     private readonly int _hash;

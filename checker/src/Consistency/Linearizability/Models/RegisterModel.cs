@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>A register with <c>read</c>, <c>write v</c> and <c>cas [old new]</c>.</summary>
 /// <param name="initial">The initial value; nil for a missing key.</param>
-public sealed class RegisterModel(OperationValue initial = default) : IModel<OperationValue>
+internal sealed class RegisterModel(OperationValue initial = default) : IModel<OperationValue>
 {
     public string Name => "register";
 

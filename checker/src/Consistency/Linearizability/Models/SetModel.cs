@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>A set with <c>add e</c>, <c>remove e</c> and <c>read</c>, which returns all elements in any order. It begins empty.</summary>
-public sealed class SetModel : IModel<ElementSet>
+internal sealed class SetModel : IModel<ElementSet>
 {
     public string Name => "set";
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// Knossos' unordered-queue, with <c>enqueue v</c>, <c>dequeue</c> (nil if empty) and <c>drain</c>. An indeterminate
 /// dequeue may remove any element at any later time; which one is left undecided.
 /// </summary>
-public sealed class UnorderedQueueModel : IModel<ElementBag>
+internal sealed class UnorderedQueueModel : IModel<ElementBag>
 {
     private static readonly QueueModel Ordered = new();
 

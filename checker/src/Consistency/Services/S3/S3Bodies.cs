@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
 /// Generates object bodies for the <c>s3</c> model: the request's text, padded with letters derived from that text and
 /// their offset, so that stale or misplaced chunks are detectable.
 /// </summary>
-public static class S3Bodies
+internal static class S3Bodies
 {
     /// <summary>The longest body, in bytes, that is recorded verbatim rather than as a digest.</summary>
     private const int MaxShown = 128;

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 /// </param>
 /// <param name="Summary">One sentence that names the operations involved.</param>
 /// <param name="Proof">A multi-line explanation without a trailing newline.</param>
-public sealed record Anomaly(string Name, string Summary, string Proof)
+internal sealed record Anomaly(string Name, string Summary, string Proof)
 {
     public ImmutableArray<long> Operations { get; init; } = [];
 

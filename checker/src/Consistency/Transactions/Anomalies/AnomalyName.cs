@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 /// The anomaly names used by Adya, Jepsen and Elle. Cycle names also occur with the suffixes <c>-process</c> and
 /// <c>-realtime</c>.
 /// </summary>
-public static class AnomalyName
+internal static class AnomalyName
 {
     /// <summary>A cycle of write-write dependencies.</summary>
     public const string G0 = "G0";

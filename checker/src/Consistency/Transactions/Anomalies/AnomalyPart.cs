@@ -6,4 +6,4 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 /// <param name="Heading">The assumption under which this part applies; empty for none.</param>
 /// <param name="Transactions">One description per transaction.</param>
 /// <param name="Reasons">The explanation of each edge of the cycle; empty if there is no cycle.</param>
-public sealed record AnomalyPart(string Heading, ImmutableArray<string> Transactions, ImmutableArray<string> Reasons);
+internal sealed record AnomalyPart(string Heading, ImmutableArray<string> Transactions, ImmutableArray<string> Reasons);

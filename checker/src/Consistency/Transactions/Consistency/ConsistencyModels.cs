@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 /// <summary>
 /// Looks up consistency models and computes transitive implications from <see cref="ConsistencyTable"/>.
 /// </summary>
-public static class ConsistencyModels
+internal static class ConsistencyModels
 {
     private static readonly ImmutableDictionary<string, ConsistencyModel> ByName = ConsistencyTable.Models
         .SelectMany(model => model.Aliases.Add(model.Name), (model, name) => (name, model))

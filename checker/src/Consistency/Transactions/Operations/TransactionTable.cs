@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 /// A compact table of a history's transactions in invocation order. It takes about 48 bytes per transaction and 16 per
 /// step, and stores each list element once.
 /// </summary>
-public sealed class TransactionTable
+internal sealed class TransactionTable
 {
     private readonly List<TransactionRow> _rows = [];
     private readonly List<Step> _steps = [];

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
 /// <summary>Streams a recorded history of any known format into a table of transactions.</summary>
-public static class TransactionReader
+internal static class TransactionReader
 {
     private const int EventsBetweenReports = 1 << 12;
 

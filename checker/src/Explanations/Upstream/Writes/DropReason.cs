@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>The reasons why elastickv can acknowledge a request without writing its rows.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<DropReason>))]
-public enum DropReason
+internal enum DropReason
 {
     /// <summary>
     /// The PREPARE is mistaken for a duplicate, because its lock rows already have versions at its start timestamp.

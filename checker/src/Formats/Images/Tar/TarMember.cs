@@ -7,4 +7,4 @@ namespace Elastickv.Jepsen.Checker.Formats.Images.Tar;
 /// <param name="Length">Its length in bytes, holes included.</param>
 /// <param name="Extents">The ranges that are stored, in order.</param>
 /// <param name="LinkTo">The hard link's target; null for an ordinary file.</param>
-public sealed record TarMember(string Name, UnixFileMode Mode, long Length, ImmutableArray<TarExtent> Extents, string? LinkTo);
+internal sealed record TarMember(string Name, UnixFileMode Mode, long Length, ImmutableArray<TarExtent> Extents, string? LinkTo);

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Images.Tar;
 /// Reads the files of a POSIX or GNU tar archive in order, supporting long names, large sizes and sparse files.
 /// Folders, symbolic links and devices are only recorded as metadata.
 /// </summary>
-public sealed class TarWalk(Stream archive)
+internal sealed class TarWalk(Stream archive)
 {
     /// <summary>The largest accepted name or extended header, in bytes.</summary>
     private const int MaximumText = 1 << 20;

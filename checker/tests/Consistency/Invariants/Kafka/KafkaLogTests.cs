@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Kafka;
 
-public sealed class KafkaLogTests
+internal sealed class KafkaLogTests
 {
     [TestCase(0, 9, 2)]
     [TestCase(1, 3, 2)]

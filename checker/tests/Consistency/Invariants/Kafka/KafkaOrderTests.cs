@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Kafka;
 
-public sealed class KafkaOrderTests
+internal sealed class KafkaOrderTests
 {
     /// <summary>#1 and #3: a, b and c stand at 0, 2 and 4.</summary>
     private const string Log = "send [[:send k [0 a]] [:send k [2 b]] [:send k [4 c]]]; poll [[:poll {k [[0 a] [2 b] [4 c]]}]]; ";

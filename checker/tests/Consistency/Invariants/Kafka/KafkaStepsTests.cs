@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Kafka;
 
-public sealed class KafkaStepsTests
+internal sealed class KafkaStepsTests
 {
     [TestCase("[]", true)]
     [TestCase("[[:send k a] [:poll] [:poll {k [[0 a]]}]]", true)]

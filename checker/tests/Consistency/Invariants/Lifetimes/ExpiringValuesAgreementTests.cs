@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
 /// <summary>Values that end, against every moment at which each write and a read can have taken effect.</summary>
 [Category("Slow")]
-public sealed class ExpiringValuesAgreementTests
+internal sealed class ExpiringValuesAgreementTests
 {
     /// <summary>Times are counted in 10 ms. Lives are multiples of ten of them, so that one more or less decides nothing.</summary>
     private const long Unit = 10_000_000;

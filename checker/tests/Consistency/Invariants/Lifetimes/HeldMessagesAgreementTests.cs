@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
 /// <summary>Messages that are received more than once, against every pair of moments at which that can have happened.</summary>
-public sealed class HeldMessagesAgreementTests
+internal sealed class HeldMessagesAgreementTests
 {
     /// <summary>Times are counted in 100 ms.</summary>
     private const long Unit = 100_000_000;

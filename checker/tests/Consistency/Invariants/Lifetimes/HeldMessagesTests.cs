@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
-public class HeldMessagesTests
+internal class HeldMessagesTests
 {
     private const long Millisecond = 1_000_000;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Models;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
-public sealed class NodeClocksTests
+internal sealed class NodeClocksTests
 {
     [TestCase("read @0-0", null, "no-times: The history has no timestamps, so lifetimes cannot be checked.")]
     [TestCase("read @1-2", 2, "clocks-set: A node's clock was changed before any time-dependent result was observed.")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class CoreFinderTests
+internal sealed class CoreFinderTests
 {
     [TestCase("write 7; read 7; write 1; write 2; read 1", new[] { 2, 3, 4 })]
     [TestCase("write 7; write 8; cas [8 1]; write 2; read 1", new[] { 1, 2, 3, 4 })]

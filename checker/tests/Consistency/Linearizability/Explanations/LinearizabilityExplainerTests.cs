@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class LinearizabilityExplainerTests
+internal sealed class LinearizabilityExplainerTests
 {
     /// <summary>Without any answer only the last completion is known to be too late; halving would stop at others.</summary>
     [TestCase("write 1; write 2; read 1", 2)]

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class LinearizabilityExplanationTests
+internal sealed class LinearizabilityExplanationTests
 {
     /// <summary>Two clients write and read in turn; the write of 3 is acknowledged, and from then on gone.</summary>
     private static readonly HistoryBuilder LostWrite = new HistoryBuilder()

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanation
 /// began, or never. (Without a write altogether, a read of it would be wrong for another reason.)
 /// </summary>
 [Category("Slow")]
-public sealed class MinimalProofTests
+internal sealed class MinimalProofTests
 {
     private static readonly int Invalid = Thoroughness.Of(10_000);
 

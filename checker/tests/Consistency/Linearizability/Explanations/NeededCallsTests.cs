@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class NeededCallsTests
+internal sealed class NeededCallsTests
 {
     [Test]
     public void A_hint_is_enough_only_when_a_fast_check_provides_a_proof()

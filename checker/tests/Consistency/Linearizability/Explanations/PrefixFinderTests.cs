@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class PrefixFinderTests
+internal sealed class PrefixFinderTests
 {
     [TestCase(1, new[] { 1 })]
     [TestCase(2, new[] { 1, Call.Never })]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class ProofTests
+internal sealed class ProofTests
 {
     [TestCase(3, "of #1 (add 1")]
     [TestCase(4, "of 1 more, #3 (add 1")]

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
 /// <summary>Proofs that are larger or less certain than most.</summary>
-public sealed class ProofTextTests
+internal sealed class ProofTextTests
 {
     [Test]
     public void The_text_gives_an_upper_bound_when_the_first_violation_is_unknown()

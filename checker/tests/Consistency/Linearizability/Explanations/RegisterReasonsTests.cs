@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class RegisterReasonsTests
+internal sealed class RegisterReasonsTests
 {
     [TestCase("write 1; read 1; write 2; read 2; write 3")]
     [TestCase("write 1; write 1; write 2; read 1")]

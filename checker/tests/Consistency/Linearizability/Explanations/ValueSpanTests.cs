@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanations;
 
-public sealed class ValueSpanTests
+internal sealed class ValueSpanTests
 {
     [Test]
     public void A_write_of_unknown_outcome_is_not_the_first_to_end()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Models;
 
-public sealed class ModelStateTests
+internal sealed class ModelStateTests
 {
     /// <summary>Nil and 0 have the same hash.</summary>
     [Test]

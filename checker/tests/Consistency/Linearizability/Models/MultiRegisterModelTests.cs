@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Models;
 
-public sealed class MultiRegisterModelTests
+internal sealed class MultiRegisterModelTests
 {
     [TestCase("read [[1 2]]", true)]
     [TestCase("write [[1 2]]", false)]

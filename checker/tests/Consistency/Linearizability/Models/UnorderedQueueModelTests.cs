@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Models;
 
-public sealed class UnorderedQueueModelTests
+internal sealed class UnorderedQueueModelTests
 {
     [TestCase("dequeue ?; drain [1 2]", Verdict.Valid)]
     [TestCase("dequeue ?; drain [1 3]", Verdict.Valid)]

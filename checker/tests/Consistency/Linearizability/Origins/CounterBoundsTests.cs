@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Origins;
 
-public sealed class CounterBoundsTests
+internal sealed class CounterBoundsTests
 {
     /// <summary>The least is all that was added before and all that may have been taken away; the most is the opposite.</summary>
     [Test]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Origins;
 
-public sealed class OriginsTests
+internal sealed class OriginsTests
 {
     [TestCase("add 1; add 2", "read [2 1]", true)]
     [TestCase("add 1; remove 2", "read [1 2]", false)]

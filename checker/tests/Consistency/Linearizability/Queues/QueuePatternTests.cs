@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Queues;
 
 /// <summary>The two patterns that take a clever way to find in time, against their definitions, on few elements in random order.</summary>
-public sealed class QueuePatternTests
+internal sealed class QueuePatternTests
 {
     [Test]
     public void An_inversion_is_found_wherever_there_is_one()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Queues;
 
-public sealed class QueueProcedureTests
+internal sealed class QueueProcedureTests
 {
     [TestCase("dequeue 8; dequeue 9", "garbage-read", "n0")]
     [TestCase("dequeue 8; enqueue 1; dequeue 1; dequeue 1", "garbage-read", "n0")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Queues;
 
-public sealed class UndrainedCallsTests
+internal sealed class UndrainedCallsTests
 {
     [TestCase("enqueue 1; enqueue 2; drain [1 2]; enqueue 3", "enqueue 1 @0-1; enqueue 2 @2-3; dequeue 1 @4-5; dequeue 2 @6-7; dequeue nil @8-9; enqueue 3 @10-11")]
     [TestCase("enqueue 1 ? @0-99; drain [1]", "enqueue 1 @0-1; dequeue 1 @2-3; dequeue nil @4-5")]

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
 
 /// <summary>What can have happened between two calls on a register, against its definition, on small random histories.</summary>
 [Category("Slow")]
-public sealed class CallsBetweenTests
+internal sealed class CallsBetweenTests
 {
     [Test]
     public void CallsBetween_agrees_with_the_reference_definition()

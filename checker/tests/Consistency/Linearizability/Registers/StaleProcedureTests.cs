@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
 
-public sealed class StaleProcedureTests
+internal sealed class StaleProcedureTests
 {
     [TestCase("write 1; read nil", "key x: stale read: #1 (write 1 by process 0 at n0) had completed when #3 (read nil")]
     [TestCase("read 1; write 1", "key x: stale read: the register had its initial value when #1 (read 1")]

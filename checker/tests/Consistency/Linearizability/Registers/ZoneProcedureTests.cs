@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
 
-public sealed class ZoneProcedureTests
+internal sealed class ZoneProcedureTests
 {
     [Test]
     public void A_read_before_its_write_is_not_hidden_by_a_later_one() => Assert.That(Decide("read 1; write 1; read 1").Finding?.Kind, Is.EqualTo("future-read"));

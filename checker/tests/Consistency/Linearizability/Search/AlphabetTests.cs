@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class AlphabetTests
+internal sealed class AlphabetTests
 {
     [TestCase("dequeue; dequeue", 1)]
     [TestCase("dequeue; dequeue ?", 2)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class ConfigurationCacheTests
+internal sealed class ConfigurationCacheTests
 {
     private const int Many = 5_000;
 

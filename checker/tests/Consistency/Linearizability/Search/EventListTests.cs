@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class EventListTests
+internal sealed class EventListTests
 {
     [Test]
     public void A_call_is_lifted_and_put_back_with_both_its_events()

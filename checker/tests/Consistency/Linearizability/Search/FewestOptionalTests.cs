@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class FewestOptionalTests
+internal sealed class FewestOptionalTests
 {
     [Test]
     public void A_path_is_new_unless_an_earlier_one_used_no_more_calls_of_any_kind()

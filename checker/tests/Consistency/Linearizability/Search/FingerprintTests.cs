@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class FingerprintTests
+internal sealed class FingerprintTests
 {
     /// <summary>The first two numbers of the reference generator from the seed 0.</summary>
     [TestCase(0x9E3779B97F4A7C15UL, 0xE220A8397B1DCDAFUL)]

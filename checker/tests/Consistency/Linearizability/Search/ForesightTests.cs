@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
 /// <summary>In all of these the key holds the text a.</summary>
-public sealed class ForesightTests
+internal sealed class ForesightTests
 {
     [TestCase("get ab", false)]
     [TestCase("get b", true)]

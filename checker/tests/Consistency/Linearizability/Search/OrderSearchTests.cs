@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
 /// <summary>The rules that keep a search small, by the configurations that it visits: one for each call that it chooses to place.</summary>
-public sealed class OrderSearchTests
+internal sealed class OrderSearchTests
 {
     [TestCase("read nil", 0)]
     [TestCase("read nil @0-15; write 1; read 9", 1)]

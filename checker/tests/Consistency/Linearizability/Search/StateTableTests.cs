@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class StateTableTests
+internal sealed class StateTableTests
 {
     [Test]
     public void States_that_cannot_produce_any_read_are_merged() => Assert.That(AfterEachPut("get cd"), Is.EqualTo(new[] { 1, 1, 2 }));

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 
-public sealed class WindowTests
+internal sealed class WindowTests
 {
     [TestCase(0, 0, false)]
     [TestCase(1, 1, false)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Sets;
 
-public sealed class SetChainTests
+internal sealed class SetChainTests
 {
     [Test]
     public void Reads_that_saw_the_same_share_a_step_after_the_adds_that_they_saw()

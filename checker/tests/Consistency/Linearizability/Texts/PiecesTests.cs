@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Texts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Texts;
 
-public sealed class PiecesTests
+internal sealed class PiecesTests
 {
     [TestCase("put ab; append c; append a")]
     [TestCase("put a; append a")]

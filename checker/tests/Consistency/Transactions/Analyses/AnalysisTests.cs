@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Analyses;
 
-public sealed class AnalysisTests
+internal sealed class AnalysisTests
 {
     private const string LongFork = "w x 1 | w y 1 | r x 1; r y nil | r x nil; r y 1";
     private const string WriteSkew = "r x nil; w y 1 | r y nil; w x 1";

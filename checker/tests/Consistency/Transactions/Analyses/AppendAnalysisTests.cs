@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Analyses;
 
-public sealed class AppendAnalysisTests
+internal sealed class AppendAnalysisTests
 {
     [TestCase("append x 1 | append x 2; append y 1 | append x 3 | r y [1]; r x [1 2 3]", 0)]
     [TestCase("append x 1 | append x 2; append y 1 | r y [1]; r x [1 2]", 0)]

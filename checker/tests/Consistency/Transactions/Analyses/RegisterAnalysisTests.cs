@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Analyses;
 
-public sealed class RegisterAnalysisTests
+internal sealed class RegisterAnalysisTests
 {
     [TestCase("w x 1; w y 1 | r y 1; r x nil; r x nil", 1)]
     [TestCase("w x 1; w y 1 | r y 1; w x 2; r x 2", 0)]

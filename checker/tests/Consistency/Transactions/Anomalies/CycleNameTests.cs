@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Anomalies;
 
-public sealed class CycleNameTests
+internal sealed class CycleNameTests
 {
     [Test]
     public void Cycle_names_are_unique_and_known_to_the_consistency_models() => Assert.That(

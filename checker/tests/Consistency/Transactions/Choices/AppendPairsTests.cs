@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class AppendPairsTests
+internal sealed class AppendPairsTests
 {
     [TestCase("append x 1 | append x 2 | append x 3 | r x [1]", OrderLevel.Data, "2?3")]
     [TestCase("append x 1; append x 2 | append x 3 | append y 4 | 0-1 fail: append x 5", OrderLevel.Data, "1?3")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class ChoiceSearchTests
+internal sealed class ChoiceSearchTests
 {
     [Test]
     public void An_order_is_found_if_and_only_if_there_is_one()

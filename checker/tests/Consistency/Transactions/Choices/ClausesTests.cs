@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class ClausesTests
+internal sealed class ClausesTests
 {
     /// <summary>The clause is kept from round to round, as it is when choices are taken back.</summary>
     [Test]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class LikelyOrderTests
+internal sealed class LikelyOrderTests
 {
     /// <summary>Moments 3 to 5 are those after which the three transactions begin.</summary>
     [TestCase("", new[] { 3, 4, 5, 2, 1, 0 }, new[] { 30, 20, 10, 10, 10, 10 })]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class LiteralTests
+internal sealed class LiteralTests
 {
     [Test]
     public void A_literal_encodes_its_pair_and_order_and_negates_to_the_other_order([Values(0, 5)] int pair, [Values] bool isLikely)

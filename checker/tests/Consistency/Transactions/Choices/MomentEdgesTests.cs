@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class MomentEdgesTests
+internal sealed class MomentEdgesTests
 {
     /// <summary>Transaction 0 is over before 2 and 3 begin.</summary>
     [TestCase("1 rw 0", true)]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class MomentOrderTests
+internal sealed class MomentOrderTests
 {
     [Test]
     public void Adding_a_constraint_moves_its_target_and_all_successors()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class MomentsTests
+internal sealed class MomentsTests
 {
     [Test]
     public void A_serial_transaction_has_one_moment_less_than_others() =>

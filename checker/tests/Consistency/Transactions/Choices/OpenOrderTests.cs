@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
 /// <summary>Histories in which nobody saw which of two writes came first, and in which it matters.</summary>
-public sealed class OpenOrderTests
+internal sealed class OpenOrderTests
 {
     /// <summary>Whichever of the two writes of x came first, its reader missed the other, though it saw what followed from that.</summary>
     [Test]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class OpenPairsTests
+internal sealed class OpenPairsTests
 {
     [TestCase("0-2: w x 1 | 1-3: w x 2", "1?2")]
     [TestCase("0-3: w x 1 | 1-2: w x 2", "2?1")]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class OrderChoicesTests
+internal sealed class OrderChoicesTests
 {
     /// <summary>The pair is chosen once alone and once with all others, and no moment is moved.</summary>
     [Test]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class PairChoicesTests
+internal sealed class PairChoicesTests
 {
     /// <summary>Each odd literal denies the even one before it. 0 is sure; 2, 4 and 6 are supposed; all that follows from 6 does so through 8, and 12 plays no part.</summary>
     [Test]

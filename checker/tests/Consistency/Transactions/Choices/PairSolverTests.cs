@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class PairSolverTests
+internal sealed class PairSolverTests
 {
     private const int Count = 16;
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 
-public sealed class RegisterPairsTests
+internal sealed class RegisterPairsTests
 {
     [TestCase("w x 1 | w x 2 | w y 3", OrderLevel.Data, "1?2")]
     [TestCase("w x 1 | r x 1; w x 2", OrderLevel.Data, "")]

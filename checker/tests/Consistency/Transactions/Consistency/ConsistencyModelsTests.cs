@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Consistency;
 
-public sealed class ConsistencyModelsTests
+internal sealed class ConsistencyModelsTests
 {
     [Test]
     public void Model_names_and_aliases_are_unique() => Assert.That(ConsistencyModels.AllNames, Is.Unique);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 
-public sealed class ChosenCyclesTests
+internal sealed class ChosenCyclesTests
 {
     [Test]
     public void Cycles_with_a_read_or_an_anti_dependency_are_reported_along_with_a_write_cycle() =>

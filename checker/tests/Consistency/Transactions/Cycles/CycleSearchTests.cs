@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 
-public sealed class CycleSearchTests
+internal sealed class CycleSearchTests
 {
     [Test]
     public void The_shortest_cycle_of_a_ring_with_a_chord_is_found()

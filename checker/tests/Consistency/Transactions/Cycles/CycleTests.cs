@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 
-public sealed class CycleTests
+internal sealed class CycleTests
 {
     [Test]
     public void Building_a_cycle_over_a_missing_dependency_throws() =>

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 
-public sealed class ShortestCycleTests
+internal sealed class ShortestCycleTests
 {
     [Test]
     public void Of_several_anti_dependencies_to_a_node_the_nearest_closes_the_cycle()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 
-public sealed class StepAllowanceTests
+internal sealed class StepAllowanceTests
 {
     [Test]
     public void The_allowance_is_exhausted_by_its_last_step()

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Descriptions;
 
-public sealed class AppendAnomalyTests
+internal sealed class AppendAnomalyTests
 {
     [Test]
     public void The_first_read_that_shows_the_element_is_named() => Assert.That(

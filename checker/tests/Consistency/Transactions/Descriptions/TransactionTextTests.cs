@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Descriptions;
 
-public sealed class TransactionTextTests
+internal sealed class TransactionTextTests
 {
     [TestCase("[]", "[]")]
     [TestCase("[1 2 3 4 5 6]", "[1 2 3 4 5 6]")]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Explanations;
 
-public sealed class AnomalyPictureTests
+internal sealed class AnomalyPictureTests
 {
     [TestCase(new[] { 100, 19 }, new[] { 120 })]
     [TestCase(new[] { 100, 20 }, new[] { 100, 20 })]

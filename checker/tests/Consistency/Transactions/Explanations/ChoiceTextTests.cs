@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Explanations;
 
 /// <summary>Arguments about pairs of transactions that write a key each. The order of a pair follows from that of the two pairs before it; the last has none.</summary>
-public sealed class ChoiceTextTests
+internal sealed class ChoiceTextTests
 {
     private static readonly Dependency Wrote = new(DependencyKind.WriteWrite, OrderLevel.Data);
     private static readonly Dependency Read = new(DependencyKind.WriteRead, OrderLevel.Data);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Explanations;
 
-public sealed class CycleTextTests
+internal sealed class CycleTextTests
 {
     [TestCase(8, "")]
     [TestCase(9, ", …")]

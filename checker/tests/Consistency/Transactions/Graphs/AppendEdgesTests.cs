@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class AppendEdgesTests
+internal sealed class AppendEdgesTests
 {
     private const string TwoMissTwo = "0-10: append x 1 | 1-4: append x 2 | 2-3: r x [] | 5-6: r x []";
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class ComponentsTests
+internal sealed class ComponentsTests
 {
     private const string TwoRings = "0 ww 3, 3 ww 0, 3 ww 2, 2 ww 1, 1 ww 2, 1 ww 4";
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class DependencyGraphTests
+internal sealed class DependencyGraphTests
 {
     [TestCase(0, 1, "WriteRead")]
     [TestCase(0, 2, "RealTime")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class DependencyMaskTests
+internal sealed class DependencyMaskTests
 {
     [Test]
     public void The_level_alone_decides_on_the_order_of_processes_and_of_time([Values] OrderLevel level) =>

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class NonadjacentGraphTests
+internal sealed class NonadjacentGraphTests
 {
     // Of two transactions, nodes 0 and 1 are those from which no anti-dependency may follow, 2 and 3 the others.
     [TestCase("0 rw 1", "2 rw 1")]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class ProcessOrderTests
+internal sealed class ProcessOrderTests
 {
     [Test]
     public void Process_order_skips_other_processes_and_uncommitted_transactions()

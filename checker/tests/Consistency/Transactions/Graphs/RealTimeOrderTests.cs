@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class RealTimeOrderTests
+internal sealed class RealTimeOrderTests
 {
     [TestCase("0-1: w x 1 | 2-3: w x 2", new[] { 1, 2 })]
     [TestCase("0-2: w x 1 | 1-4: w x 2 | 3-5: w x 3", new[] { 2, 3, 3 })]

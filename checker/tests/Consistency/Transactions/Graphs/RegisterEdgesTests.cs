@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
-public sealed class RegisterEdgesTests
+internal sealed class RegisterEdgesTests
 {
     [TestCase("w x 1 | r x 1; r x 1", "0 wr 1")]
     [TestCase("w x 1 | r x nil; r x 1", "0 wr 1, 1 rw 0")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Operations;
 
-public sealed class ExcerptsTests
+internal sealed class ExcerptsTests
 {
     [TestCase(new[] { 0 }, "[…]")]
     [TestCase(new[] { 0, 1 }, "[1 …]")]

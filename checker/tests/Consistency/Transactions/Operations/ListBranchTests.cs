@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Operations;
 
-public sealed class ListBranchTests
+internal sealed class ListBranchTests
 {
     [Test]
     public void The_text_is_that_of_the_elements_with_commas_between_them()

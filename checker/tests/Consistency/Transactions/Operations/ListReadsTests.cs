@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Operations;
 
-public sealed class ListReadsTests
+internal sealed class ListReadsTests
 {
     [Test]
     public void A_key_with_too_many_branches_takes_only_lists_that_agree_with_one()

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Operations;
 
-public sealed class LongMapTests
+internal sealed class LongMapTests
 {
     [Test]
     public void All_keys_are_found_again_after_the_map_grew()

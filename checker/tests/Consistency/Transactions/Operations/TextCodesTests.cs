@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Operations;
 
-public sealed class TextCodesTests
+internal sealed class TextCodesTests
 {
     private const int Longest = 1 << 16;
 

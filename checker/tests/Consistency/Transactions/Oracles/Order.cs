@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Oracles;
 
 /// <summary>Which order of transactions an execution must keep.</summary>
-public enum Order
+internal enum Order
 {
     None,
     Session,

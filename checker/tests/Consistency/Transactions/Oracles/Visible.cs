@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Oracles;
 
 /// <summary>Which transactions one may see.</summary>
-public enum Visible
+internal enum Visible
 {
     /// <summary>Any.</summary>
     Atomic,

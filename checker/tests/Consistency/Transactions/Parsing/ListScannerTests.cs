@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 
-public sealed class ListScannerTests
+internal sealed class ListScannerTests
 {
     private const string Before = "before,";
 

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 
 /// <summary>Lines of JSON, here with single quotes, on their way into a table.</summary>
-public sealed class TransactionLineParserTests
+internal sealed class TransactionLineParserTests
 {
     private const string Invocation = "{'process':0,'type':'invoke','value':[['append','x',1],['r','y',null]]}";
 

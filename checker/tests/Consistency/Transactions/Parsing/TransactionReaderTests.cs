@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 
-public sealed class TransactionReaderTests
+internal sealed class TransactionReaderTests
 {
     [Test]
     [Category("Slow")]

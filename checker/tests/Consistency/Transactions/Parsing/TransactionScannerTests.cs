@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 
 /// <summary>Which lines of JSON, here with single quotes, are taken without a general reader.</summary>
-public sealed class TransactionScannerTests
+internal sealed class TransactionScannerTests
 {
     [Test]
     public void The_scanner_reads_every_known_property()

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Reads;
 
-public sealed class AppendReadsTests
+internal sealed class AppendReadsTests
 {
     [TestCase("r x [7] | r x [7] | r x [7 8]", "garbage-read 1, garbage-read 5")]
     [TestCase("fail append x 1 | r x [] | r x [1] | r x [1]", "G1a 1 5")]

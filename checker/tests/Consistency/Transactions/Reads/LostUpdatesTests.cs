@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Reads;
 
-public sealed class LostUpdatesTests
+internal sealed class LostUpdatesTests
 {
     [TestCase("r x []; append x 1 | r x [1]; append x 2 | r y []; append y 1 | r z []; append z 1", "")]
     [TestCase("r x nil; w x 1 | r x 1; w x 2 | r y nil; w y 1 | r z nil; w z 1", "")]

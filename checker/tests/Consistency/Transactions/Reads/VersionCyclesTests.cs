@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Reads;
 
-public sealed class VersionCyclesTests
+internal sealed class VersionCyclesTests
 {
     [TestCase("r x 1; w x 3 | r x 2; w x 1 | r x 1; w x 2", "x = 1: #5 itself read 1 before it wrote 2", "x = 2: #3 itself read 2 before it wrote 1")]
     [TestCase("w x 1 | r x nil", "x = 1: #1 wrote 1 and completed before #3 began and read nil", "x = nil: the key had its initial value before 1")]

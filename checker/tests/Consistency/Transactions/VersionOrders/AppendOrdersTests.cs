@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.VersionOrders;
 
-public sealed class AppendOrdersTests
+internal sealed class AppendOrdersTests
 {
     [Test]
     public void An_element_that_was_appended_twice_is_not_forgotten_over_later_keys() =>

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.VersionOrders;
 
-public sealed class ListSnapshotsTests
+internal sealed class ListSnapshotsTests
 {
     [TestCase("r x [1 2]", 2)]
     [TestCase("append x 1; r x [1]", 0)]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.VersionOrders;
 
-public sealed class RegisterOrdersTests
+internal sealed class RegisterOrdersTests
 {
     [TestCase("w x 1; w x 2; w x 3", "1<3 2<3")]
     [TestCase("0-1 fail: w x 1; w x 2", "")]

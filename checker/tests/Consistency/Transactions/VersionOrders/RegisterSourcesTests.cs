@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.VersionOrders;
 
-public sealed class RegisterSourcesTests
+internal sealed class RegisterSourcesTests
 {
     [Test]
     public void A_value_that_was_written_twice_is_not_forgotten_over_later_keys() =>

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Visibility;
 
-public sealed class AtomicReadsTests
+internal sealed class AtomicReadsTests
 {
     [Test]
     public void Each_committed_transaction_is_checked_for_missed_writes_and_costs_one_step()

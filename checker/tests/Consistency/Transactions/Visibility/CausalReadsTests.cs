@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Visibility;
 
-public sealed class CausalReadsTests
+internal sealed class CausalReadsTests
 {
     private const int Keys = 40;
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Visibility;
 
-public sealed class VisibilityTextTests
+internal sealed class VisibilityTextTests
 {
     private static readonly MissedWrite Missed = new(Reader: 3, Read: 6, Missed: 0);
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class BareStreamsTests
+internal sealed class BareStreamsTests
 {
     [TestCase("4C5A4950010C", "old", "an lzip stream", true)]
     [TestCase("4C5A4950020C", "old", "an lzip stream", false)]

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Decoders are called for every run of a disk: what they take from the pool they give back.</summary>
-public sealed class BorrowedBufferTests
+internal sealed class BorrowedBufferTests
 {
     private static readonly Dictionary<string, Action<ReadOnlySpan<byte>, IViewSink>> Decoders = new()
     {

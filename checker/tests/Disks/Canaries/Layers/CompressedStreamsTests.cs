@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class CompressedStreamsTests
+internal sealed class CompressedStreamsTests
 {
     [TestCase("1F8B081F", "a gzip stream")]
     [TestCase("78010000", "a zlib stream")]

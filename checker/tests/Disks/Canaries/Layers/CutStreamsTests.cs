@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class CutStreamsTests
+internal sealed class CutStreamsTests
 {
     [TestCase(255, ExpectedResult = false)]
     [TestCase(256, ExpectedResult = true)]

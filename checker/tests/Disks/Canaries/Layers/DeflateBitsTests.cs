@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class DeflateBitsTests
+internal sealed class DeflateBitsTests
 {
     [Test]
     public void Bits_are_read_lowest_first_and_are_zero_past_the_end()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>The probe on stored blocks and on those with fixed codes, on both sides of what is legal.</summary>
-public sealed class DeflateBlockTests
+internal sealed class DeflateBlockTests
 {
     [Test]
     public void A_stream_must_be_long_enough_for_a_value([Values(15, 16)] int length)

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Lengths of codes are written as words: a length, <c>r3</c> for the last one three times more, <c>z9</c> for nine zeros.</summary>
-public sealed class DeflateCodesTests
+internal sealed class DeflateCodesTests
 {
     /// <summary>The symbols in which lengths are written here: their codes are 0, 10, 110 and so on, and the last is seven ones.</summary>
     private static readonly int[] Symbols = [0, 3, 15, 17, 2, 16, 1, 18];

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class DeflateProbeTests
+internal sealed class DeflateProbeTests
 {
     private readonly Random _random = new(5);
 

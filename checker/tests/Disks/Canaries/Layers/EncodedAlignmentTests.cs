@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Every encoding at every alignment to the blocks that are looked at at once, and across the end of a buffer byte by byte.</summary>
 [Category("Slow")]
-public sealed class EncodedAlignmentTests
+internal sealed class EncodedAlignmentTests
 {
     /// <summary>Twice a block of the search for runs, which is the largest of all.</summary>
     private const int Alignments = 2 * 128;

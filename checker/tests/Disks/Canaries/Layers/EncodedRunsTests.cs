@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class EncodedRunsTests
+internal sealed class EncodedRunsTests
 {
     private const char Foreign = '\u00FF';
     private static readonly string[] Fillings = ["a", "a", "\u00C3\u00A9", "a\0", "\u00E9\0", "\0", "\u0001", "\u00FF", "\u00FF\u0001"];

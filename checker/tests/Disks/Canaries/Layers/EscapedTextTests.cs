@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class EscapedTextTests
+internal sealed class EscapedTextTests
 {
     [TestCase(@"\a\b\t\n\v\f\r", "\a\b\t\n\v\f\r")]
     [TestCase(@"a\""b\\n\/\'z", "a\"b\\n/'z")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class Latin1TextTests
+internal sealed class Latin1TextTests
 {
     [TestCase("a\u00C2\u0080\u00C3\u00BFz", "a\u0080\u00FFz")]
     [TestCase("\u00C3\u00A9", "\u00E9")]

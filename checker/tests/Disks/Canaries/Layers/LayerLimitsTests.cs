@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Whatever a scan leaves out must be reported, and one text must not affect the next.</summary>
-public sealed class LayerLimitsTests
+internal sealed class LayerLimitsTests
 {
     private static readonly byte[] Value = Scans.Noise(32);
 

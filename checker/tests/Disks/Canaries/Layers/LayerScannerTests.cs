@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class LayerScannerTests
+internal sealed class LayerScannerTests
 {
     private static readonly byte[] Wall = [.. Enumerable.Repeat((byte)0xFF, 50)];
     private static readonly byte[] Binary = Scans.Noise(32);

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Many arbitrary values in one log, all in the same encoding: what is special about one of them must not hide it.</summary>
-public sealed class ManyValuesTests
+internal sealed class ManyValuesTests
 {
     private const int Values = 300;
 

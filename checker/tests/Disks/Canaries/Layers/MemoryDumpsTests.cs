@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class MemoryDumpsTests
+internal sealed class MemoryDumpsTests
 {
     [TestCase("0xc0000182AT:", "\t0xWORD", 1, 8)]
     [TestCase("0x5a82AT <main.dek+16>:", "\t0xWORD", 4, 4)]

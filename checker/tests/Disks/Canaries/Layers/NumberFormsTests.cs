@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class NumberFormsTests
+internal sealed class NumberFormsTests
 {
     [TestCase("numbers", "0", "\0")]
     [TestCase("numbers", "255", "\u00FF")]

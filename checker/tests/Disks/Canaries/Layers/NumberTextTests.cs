@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class NumberTextTests
+internal sealed class NumberTextTests
 {
     private const string Hex = "hexadecimal numbers";
     private const string List = "41 42 43 44 45 46 47 48 49 4a 4b 4c 4d 4e 4f 50";

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class NumberTokenTests
+internal sealed class NumberTokenTests
 {
     [TestCase("00000 41", false)]
     [TestCase("000000 41", true)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class OldTextTests
+internal sealed class OldTextTests
 {
     /// <summary>Twenty signs of Ascii85, of which two are rare elsewhere.</summary>
     private const string Signs = "##AAAAAAAAAAAAAAAAAA";

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>The streams hold the letters from A to P.</summary>
-public sealed class PackingTests
+internal sealed class PackingTests
 {
     internal const string Letters = "4142434445464748494A4B4C4D4E4F50";
     internal const string Zstandard = "28B52FFD2010810000" + Letters;

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Every encoding in every place and around every boundary: nothing may be missed.</summary>
-public sealed class PlantedLeakTests
+internal sealed class PlantedLeakTests
 {
     private const int Buffer = SegmentScanner.BufferSize;
     private const int Segment = 32 << 20;

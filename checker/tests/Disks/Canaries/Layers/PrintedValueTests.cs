@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Values and keys as debuggers and loggers print them.</summary>
-public sealed class PrintedValueTests
+internal sealed class PrintedValueTests
 {
     [TestCase("0x5a82AT <main.dek+16>:", "\t0xWORD", 4, "")]
     [TestCase("0x00c000041eAT:", " 0xWORD <runtime.add+0x00000000000000ad>", 8, "")]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>Values as log and export formats quote them, also with one encoding inside another.</summary>
-public sealed class QuotedLeakTests
+internal sealed class QuotedLeakTests
 {
     /// <summary>None of these looks random, so only the whole value counts.</summary>
     private static readonly string[] Values =

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>What a node written in Go logs of a value: characters that happen to be printable stand among the escapes, whatever their length.</summary>
-public sealed class QuotedTextTests
+internal sealed class QuotedTextTests
 {
     private const int Values = 1_000;
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class RepetitionTests
+internal sealed class RepetitionTests
 {
     [TestCase("a", 1)]
     [TestCase("abc", 3)]

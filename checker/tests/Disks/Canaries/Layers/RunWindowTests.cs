@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class RunWindowTests
+internal sealed class RunWindowTests
 {
     /// <summary>A run of so many times a filling before and behind the position, between bytes that end every run.</summary>
     [TestCase("a", 10, 10, 20, false, true, 0)]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class SignTextTests
+internal sealed class SignTextTests
 {
     [TestCase("=41", "A")]
     [TestCase("a=00=FFz", "a\0\u00FFz")]

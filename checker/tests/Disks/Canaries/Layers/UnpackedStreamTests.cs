@@ -14,7 +14,7 @@ using PackedMode = SharpCompress.Compressors.CompressionMode;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>What backups and rotated logs are made of: packings in packings, each longer than any buffer.</summary>
-public sealed class UnpackedStreamTests
+internal sealed class UnpackedStreamTests
 {
     private static readonly byte[] Value = "qT5vZ1mW8sRk3LxYb7Nc"u8.ToArray();
 

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
 /// <summary>With a packing that packs nothing.</summary>
-public sealed class UnpackedTextTests
+internal sealed class UnpackedTextTests
 {
     private const int Piece = 1 << 18;
     private const int Overlap = SegmentScanner.Overlap;

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class WideTextTests
+internal sealed class WideTextTests
 {
     [Test]
     public void UTF16_is_decoded_in_either_byte_order([Values(1, 16, 17)] int length, [Values(0, 1)] int offset) => Assert.That(

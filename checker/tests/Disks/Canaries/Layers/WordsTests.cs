@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class WordsTests
+internal sealed class WordsTests
 {
     [TestCase(16, 22)]
     [TestCase(43, 43)]

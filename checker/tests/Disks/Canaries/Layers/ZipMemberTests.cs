@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 
-public sealed class ZipMemberTests
+internal sealed class ZipMemberTests
 {
     [TestCase(63, 99, 4096, true)]
     [TestCase(20, 8, 1, true)]

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images.Tar;
 
-public sealed class PaxRecordsTests
+internal sealed class PaxRecordsTests
 {
     [Test]
     public void The_last_record_of_a_name_counts()

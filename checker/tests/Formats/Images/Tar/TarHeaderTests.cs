@@ -5,7 +5,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images.Tar;
 
-public sealed class TarHeaderTests
+internal sealed class TarHeaderTests
 {
     [TestCase('\0', "ustar", "top", ExpectedResult = "top/a")]
     [TestCase('7', "ustar", "", ExpectedResult = "a")]

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Images.Tar;
 
-public sealed class TarWalkTests
+internal sealed class TarWalkTests
 {
     private const string Malformed = "the sparse map of a file in the archive is malformed";
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 /// <summary>How fast a store is in a browser, for <c>make bench</c>: seconds until it can be used, frames a second while somebody scrolls, types and filters, seconds until two runs or the trends are drawn.</summary>
 [Explicit("It measures, and asserts no time: make bench runs it.")]
 [Category("Measurement")]
-public sealed class StoreMeasurement
+internal sealed class StoreMeasurement
 {
     private const int Runs = 2_000;
 

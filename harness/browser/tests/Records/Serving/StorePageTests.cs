@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 
 /// <summary>The page of a store with two thousand runs, in the Chromium of this machine.</summary>
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-public sealed class StorePageTests : IDisposable
+internal sealed class StorePageTests : IDisposable
 {
     private const int Runs = 2_000;
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 /// <summary>Where a Docker Engine listens, as <c>DOCKER_HOST</c> spells it: <c>unix:///path</c>, <c>tcp://host:port</c> or <c>ssh://user@host</c>.</summary>
 /// <param name="Why">The source of the address, for messages.</param>
 /// <param name="Certificates">The folder with <c>ca.pem</c>, <c>cert.pem</c> and <c>key.pem</c>; null for a connection without TLS.</param>
-public sealed record EngineAddress(Uri Endpoint, string Why, string? Certificates = null)
+internal sealed record EngineAddress(Uri Endpoint, string Why, string? Certificates = null)
 {
     public const string Variable = "DOCKER_HOST";
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 /// Thrown when the Docker Engine rejects a call or does not respond (<see cref="Status"/> is then null). The message is
 /// one line, with a remedy if known.
 /// </summary>
-public sealed class EngineException : Exception
+internal sealed class EngineException : Exception
 {
     public EngineException()
     {

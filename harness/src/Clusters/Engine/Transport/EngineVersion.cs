@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 /// <summary>A version of the Engine's API, <c>1.41</c>.</summary>
-public sealed record EngineVersion(int Major, int Minor)
+internal sealed record EngineVersion(int Major, int Minor)
 {
     /// <summary>The API version that this client targets.</summary>
     public static readonly EngineVersion Spoken = new(1, 41);

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
 /// <summary>Loads the earlier campaign given by <c>--baseline</c>.</summary>
-public static class BaselineFile
+internal static class BaselineFile
 {
     private const string VerdictName = "verdict.json";
 

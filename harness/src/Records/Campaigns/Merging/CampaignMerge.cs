@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-public static class CampaignMerge
+internal static class CampaignMerge
 {
     /// <param name="paths">Campaign folders, or any folders above them.</param>
     /// <param name="faults">The fault catalogue.</param>

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
 /// <summary>Finds the causes of a stored campaign that no known issue covers.</summary>
-public static class NewCauses
+internal static class NewCauses
 {
     /// <summary>Whether a folder holds a campaign, finished or not, or the result of a merge.</summary>
     public static bool IsCampaign(string path) =>

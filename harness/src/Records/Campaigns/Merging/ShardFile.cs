@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 /// Reads and writes a campaign's <c>shard.json</c> and <c>verdicts/</c>. With the journal, they allow merging on
 /// another machine without the run folders.
 /// </summary>
-public static class ShardFile
+internal static class ShardFile
 {
     private const int CurrentVersion = 1;
 

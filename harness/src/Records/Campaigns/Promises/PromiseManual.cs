@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 /// <summary>Generates the manual's table of design guarantees.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PromiseManual
+internal static class PromiseManual
 {
     /// <summary>The line in the manual page at which the generated text begins.</summary>
     private const string Marker = "<!-- The rest is generated from the catalogue by `make docs`. Do not edit. -->";

@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 /// <summary>Verifies that each guarantee is reported as broken when its planted defect is active.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PromiseSensitivity
+internal static class PromiseSensitivity
 {
     /// <summary>
     /// Returns the ids of the guarantees that a planted defect should break, but that the run does not report as

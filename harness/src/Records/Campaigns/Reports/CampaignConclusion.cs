@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// Formats a campaign's final console summary: the first failure in full, the others as far as they fit in 36 lines,
 /// and last the advice and verdict.
 /// </summary>
-public static class CampaignConclusion
+internal static class CampaignConclusion
 {
     private const int MaxLines = 36;
     private const int MaxNames = 6;

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Situations;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>A campaign's <c>summary.txt</c>: the verdict, each cause with its replay command, and what is untested.</summary>
-public static class CampaignSummary
+internal static class CampaignSummary
 {
     public static string Of(CampaignResult result)
     {

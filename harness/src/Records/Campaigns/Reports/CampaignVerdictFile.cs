@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-public static class CampaignVerdictFile
+internal static class CampaignVerdictFile
 {
     internal static readonly JsonSerializerOptions Options = new()
     {

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-public static class GapText
+internal static class GapText
 {
     public static string Describe(CampaignGap gap) =>
         $"{gap.Item.Name}: {Explain(gap)}: {ShortText.Of(gap.Item.Why)}";

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// and expectation. Violations are failures, and inconclusive results are errors. Untried, waived and accepted items
 /// are skipped.
 /// </summary>
-public static class JUnitReport
+internal static class JUnitReport
 {
     public static void Write(CampaignResult result, Stream stream)
     {

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Situations;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>A campaign as Markdown, for the page of a CI job, in the order of its <c>report.html</c>.</summary>
-public static class MarkdownSummary
+internal static class MarkdownSummary
 {
     public static string Of(CampaignResult result)
     {

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-public static class OutcomeText
+internal static class OutcomeText
 {
     /// <summary>The maximum number of known causes to name before showing only a count.</summary>
     private const int MaxKnown = 2;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
@@ -7,8 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>Formats a campaign's results for the design guarantees as HTML, JSON or a summary line.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PromiseReport
+internal static class PromiseReport
 {
     public const string PageName = "promises.html";
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 /// Formats a run as a ready-to-file Markdown bug report: the build, each cause's expected and observed behaviour with
 /// evidence, and reproduction steps.
 /// </summary>
-public static class BugReport
+internal static class BugReport
 {
     /// <summary>The maximum report length, below GitHub's limit of 65,536 characters per issue.</summary>
     internal const int MaxLength = 60_000;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -12,8 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// (<see cref="PageContent"/>), <c>calls</c> (<see cref="CallColumns"/>), <c>logs</c> (<see cref="PageLog"/>) and
 /// <c>values</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class HtmlReport
+internal static class HtmlReport
 {
     private const string DataMark = "<!--data-->";
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 
-public sealed class CommandStreamTests
+internal sealed class CommandStreamTests
 {
     [Test]
     public async Task The_stream_connects_to_the_input_and_output_of_the_program()

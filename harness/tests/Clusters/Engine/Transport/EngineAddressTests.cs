@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 
-public sealed class EngineAddressTests
+internal sealed class EngineAddressTests
 {
     [Test]
     public void A_unix_socket_publishes_on_this_machine()

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 
 /// <summary>The same files and variables as the <c>docker</c> command has, and the same answers.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class EngineFinderTests : IDisposable
+internal sealed class EngineFinderTests : IDisposable
 {
     private readonly TestFolder _config = new();
     private readonly Dictionary<string, string> _variables = new(StringComparer.Ordinal);

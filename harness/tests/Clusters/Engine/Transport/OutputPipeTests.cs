@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 
-public sealed class OutputPipeTests
+internal sealed class OutputPipeTests
 {
     private readonly StringBuilder _errors = new();
 

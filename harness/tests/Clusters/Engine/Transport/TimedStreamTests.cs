@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 
-public sealed class TimedStreamTests
+internal sealed class TimedStreamTests
 {
     [Test]
     public async Task Data_that_arrives_before_the_timeout_is_returned()

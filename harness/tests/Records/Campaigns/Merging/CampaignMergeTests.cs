@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Merging;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class CampaignMergeTests : IDisposable
+internal sealed class CampaignMergeTests : IDisposable
 {
     private readonly TestFolder _folder = new();
     private int _stores;

@@ -15,7 +15,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Promises;
 
-public sealed class PromiseRowTests
+internal sealed class PromiseRowTests
 {
     private const string Id = "exhausted-epoch-refused";
 

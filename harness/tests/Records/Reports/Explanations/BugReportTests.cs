@@ -7,7 +7,7 @@ using static Elastickv.Jepsen.Harness.Tests.Records.Reports.FailedRunSample;
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Explanations;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-public sealed class BugReportTests : IDisposable
+internal sealed class BugReportTests : IDisposable
 {
     private readonly TestFolder _folder = new();
 

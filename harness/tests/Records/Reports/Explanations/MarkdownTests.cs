@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Explanations;
 
-public sealed class MarkdownTests
+internal sealed class MarkdownTests
 {
     [TestCase("(*Store).Get got <nil> | __x__", @"(\*Store).Get got &lt;nil&gt; \| \_\_x\_\_")]
     [TestCase("[a](b) `c` &amp; @octocat", @"\[a\](b) \`c\` &amp;amp; @&#8203;octocat")]

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class DataKeyLivesTests
+internal class DataKeyLivesTests
 {
     [Test]
     public void A_key_is_active_from_the_cutover_until_it_is_rotated() => Assert.That(DataKeyLives.Of(PageTimeline.Events, PageSample.Verdict), Is.EqualTo(new[]

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class FaultSpansTests
+internal class FaultSpansTests
 {
     [Test]
     public void A_killed_node_is_down_until_it_is_started() => Assert.That(Of([.. PageTimeline.Events]), Does.Contain(new NodeSpan("n2", NodeSpanState.Down, 2, 3, "kill")));

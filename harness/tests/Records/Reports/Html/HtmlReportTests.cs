@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class HtmlReportTests
+internal class HtmlReportTests
 {
     [Test]
     public void The_operations_in_the_page_are_those_of_the_history()

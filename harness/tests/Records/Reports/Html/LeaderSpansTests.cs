@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class LeaderSpansTests
+internal class LeaderSpansTests
 {
     [TestCase("2026/12/17 15:23:{0} raft: leads term {1}", "2026/12/17 15:23:{0} raft: lost the lead of term {1}")]
     [TestCase("raft2026/12/17 15:23:{0} INFO: 8b37 became leader at term {1}", "raft2026/12/17 15:23:{0} INFO: 8b37 became follower at term {1}")]

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class ReportedCallsTests
+internal class ReportedCallsTests
 {
     private static readonly History History = PageSample.History(100);
 

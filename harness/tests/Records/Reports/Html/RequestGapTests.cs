@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public sealed class RequestGapTests
+internal sealed class RequestGapTests
 {
     private const long Second = 1_000_000_000;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class ScriptJoinTests
+internal class ScriptJoinTests
 {
     private static readonly Dictionary<string, string> Modules = new()
     {

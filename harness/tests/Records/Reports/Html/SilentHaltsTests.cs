@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
-public class SilentHaltsTests
+internal class SilentHaltsTests
 {
     private static readonly Cause Halt = new(Cause.NodeHalted, "a node halted for good", new Finding("halted", "n3 halted") { Node = "n3" }, 5) { Time = 4_000_000_000 };
 

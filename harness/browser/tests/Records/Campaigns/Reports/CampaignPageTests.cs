@@ -8,7 +8,7 @@ using Microsoft.Playwright;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Reports;
 
-public sealed class CampaignPageTests
+internal sealed class CampaignPageTests
 {
     private const string Markup = "</p><img src=x><script>alert(1)</script>";
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 
 /// <summary>The page as a browser has it: opened from disk, in the Chromium of this machine.</summary>
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-public sealed class BrowserTests : IDisposable
+internal sealed class BrowserTests : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly List<string> _troubles = [];

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 /// <summary>How fast a report is in a browser, for <c>make bench</c>: megabytes, seconds until every operation is drawn, frames a second while somebody zooms and filters.</summary>
 [Explicit("It measures, and asserts no time: make bench runs it.")]
 [Category("Measurement")]
-public sealed class PageMeasurement
+internal sealed class PageMeasurement
 {
     /// <summary>Counts the frames of two seconds, in each of which something else is wanted.</summary>
     private const string CountFrames =
