@@ -60,7 +60,7 @@ internal static class ExplainCommand
         var reports = StageExplanations.List(directory, known);
         foreach (var (run, verdict) in NewCauses.OfCampaign(directory))
         {
-            var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Name));
+            var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Key));
             if (!causes.IsEmpty)
                 reports.Add(BugReport.Of(StoredRun.LoadWithoutKeys(run.Root, faults), verdict with { Causes = causes }).TrimEnd());
         }

@@ -18,14 +18,17 @@ internal static class RunParts
             "causes",
             [
                 "run", "place", "mechanism", "what", "findings", "seconds", "preceded_by", "first_evidence",
-                "signature", "known_issue", "known_issue_link",
+                "signature", "known_issue", "known_issue_link", "issue", "step",
             ],
-            run.Verdict.Causes.Select((cause, place) => (object?[])
+            from entry in run.Verdict.Causes.Index()
+            let cause = entry.Item
+            let outline = CauseOutline.Of(cause)
+            select (object?[])
             [
-                id, (long)place, cause.Mechanism, cause.What, (long)cause.Findings, cause.Time / 1e9, cause.After,
-                cause.First.Message, cause.Signature, CauseOutline.Of(cause).KnownIssue,
-                CauseOutline.Of(cause).KnownIssueLink,
-            ])),
+                id, (long)entry.Index, cause.Mechanism, cause.What, (long)cause.Findings, cause.Time / 1e9,
+                cause.After, cause.First.Message, cause.Signature, outline.KnownIssue, outline.KnownIssueLink,
+                outline.Issue, outline.Step,
+            ]),
         new(
             "findings",
             ["run", "checker", "kind", "message", "doubt", "key", "node", "capture", "file", "file_offset", "operations"],

@@ -45,13 +45,15 @@ internal static class RunTable
     public static async Task<ImmutableArray<RunOutline>> ReadAsync(SqlSession session, int most)
     {
         var causes = await session.ReadAsync(
-            "select run, mechanism, what, findings, signature, known_issue, known_issue_link from causes "
+            "select run, mechanism, what, findings, signature, known_issue, known_issue_link, issue, step from causes "
                 + $"where run in ({Newest}) order by run, place",
             row => (Run: row.GetInt64(0), Cause: new CauseOutline(row.GetString(1), row.GetString(2), row.GetInt32(3))
             {
                 Signature = row.OptionalText(4),
                 KnownIssue = row.OptionalText(5),
                 KnownIssueLink = row.OptionalText(6),
+                Issue = row.OptionalText(7),
+                Step = row.OptionalText(8),
             }),
             ("most", (long)most));
         var ofRun = causes.ToLookup(cause => cause.Run, cause => cause.Cause);

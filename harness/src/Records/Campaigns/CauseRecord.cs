@@ -17,6 +17,9 @@ internal sealed record CauseRecord(string What, string Mechanism)
     /// <summary>The signatures that identify the cause. Only a known issue has more than one.</summary>
     public ImmutableArray<string> Signatures { get; init; } = [];
 
+    /// <inheritdoc cref="CauseIdentity.Step"/>
+    public string? Step { get; init; }
+
     public ImmutableArray<CauseSighting> ShownBy { get; init; } = [];
 
     /// <summary>The matching known issue; null for none.</summary>
@@ -41,5 +44,10 @@ internal sealed record CauseRecord(string What, string Mechanism)
     }
 
     private IEnumerable<CauseIdentity> Identify(bool isKnown) =>
-        Signatures.DefaultIfEmpty().Select(signature => new CauseIdentity(Mechanism, signature) { IsKnown = isKnown });
+        Signatures.DefaultIfEmpty().Select(signature => new CauseIdentity(Mechanism, signature)
+        {
+            IsKnown = isKnown,
+            Issue = Known is null ? null : IssueReference.Parse(Known).Id,
+            Step = Step ?? CauseIdentity.FindStepInTitle(Mechanism, What),
+        });
 }

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// A failure cause that recurs in a nightly campaign's generated plans and may mask other bugs. It is derived only from
 /// finished runs, so resuming or sharding needs no extra state.
 /// </summary>
-/// <param name="Name">Its signature.</param>
+/// <param name="Name">Its <see cref="CauseIdentity.Key"/>.</param>
 /// <param name="Suspects">The plan features that best predict it; empty if it occurs regardless.</param>
 internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Suspects)
 {
@@ -59,7 +59,7 @@ internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Sus
     private static IEnumerable<string> ListCauses(CampaignOutcome outcome) =>
         from cause in outcome.Judgement!.Causes.Select(CauseIdentity.Of)
         where !cause.IsKnown || outcome.Outcome.IsPrevented
-        select cause.Name;
+        select cause.Key;
 
     private static ImmutableHashSet<string> ListFeatures(Plan plan) => PlanFeatures.Of(plan)
         .Concat(plan.Steps.OfType<FaultBeginStep>().SelectMany(step => ListKinds(step.Fault)))

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>A failure cause's reference to a known issue.</summary>
@@ -24,8 +26,8 @@ internal sealed record IssueReference(string Id, string Link)
     {
         if (issues?.FirstOrDefault(issue => issue.ToString() == known) is { } listed)
             return new(listed.Id, listed.Link ?? "");
-        var space = known.LastIndexOf(' ');
-        return space < 0 ? new(known, "") : new(known[..space], known[(space + 1)..]);
+        var id = CauseIdentity.FindIssueId(known);
+        return new(id, known[id.Length..].TrimStart());
     }
 
     /// <summary>Checks whether a stored reference has this issue's id, regardless of its link.</summary>

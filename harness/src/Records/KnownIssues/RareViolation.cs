@@ -15,7 +15,7 @@ internal sealed record RareViolation(RunVerdict Run, Cause Cause)
     private static readonly OutcomePolicy Policy = new() { AcceptsKnown = true };
 
     /// <summary>Equal for violations of different runs that look like one bug.</summary>
-    public string Identity => $"{Checker}: {KnownIssueDraft.Identify(Cause)}";
+    public string Identity => $"{Checker}: {CauseIdentity.Of(Cause).Key}";
 
     private string Checker => Cause.Parts[0].Checker;
 

@@ -17,13 +17,13 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
     /// </summary>
     public string? Signature { get; init; }
 
-    /// <summary>The known issue that most recently covered the cause, if any.</summary>
+    /// <summary>The cause's known issue, if it has one.</summary>
     public string? KnownIssue { get; init; }
 
     public string? KnownIssueLink { get; init; }
 
     /// <summary>
-    /// The number of runs in which this cause counted as new, although a known issue covered it in others.
+    /// The number of runs in which the known issue counted as new: it was listed as fixed, or had other consequences.
     /// </summary>
     public int Uncovered { get; init; }
 
@@ -35,26 +35,27 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
     {
         null when Last.Verdict != Verdict.Invalid => "inconclusive",
         null => Last.RecordedOutcome is null ? "unclassified" : "new",
+        _ when Uncovered == Runs => $"new, like known issue {KnownIssue}",
         _ when Uncovered > 0 => $"new in {Uncovered} of {Runs}, else known issue {KnownIssue}",
         _ => $"known issue {KnownIssue}",
     };
 
-    /// <summary>Returns one trend per signature: new causes first, then by most recent occurrence.</summary>
+    /// <summary>Returns one trend per identity: new causes first, then by most recent occurrence.</summary>
     public static IEnumerable<CauseTrend> Of(IReadOnlyList<RunOutline> runs) => Find(runs).Select(found => found.Trend);
 
     /// <summary>Returns each cause's trend with the indexes of the runs in which it occurred.</summary>
     internal static IEnumerable<(CauseTrend Trend, List<int> Runs)> Find(IReadOnlyList<RunOutline> runs)
     {
         // A cause that was archived without a signature continues in a later one with the same title.
-        var signatures = runs.SelectMany(run => run.Causes).Where(cause => cause.Signature is not null)
-            .ToLookup(cause => cause.What, cause => cause.Signature, StringComparer.Ordinal);
+        var signed = runs.SelectMany(run => run.Causes).Where(cause => cause.Signature is not null)
+            .ToLookup(cause => cause.What, StringComparer.Ordinal);
         return
             from run in runs.Index()
             from cause in run.Item.Causes
-            let signature = cause.Signature ?? signatures[cause.What].FirstOrDefault()
+            let named = cause.Signature is null ? signed[cause.What].FirstOrDefault() ?? cause : cause
             let isProven = run.Item.Verdict == Verdict.Invalid
-            group (run.Index, Cause: cause with { Signature = signature })
-                by (Name: signature ?? cause.Mechanism, IsProven: isProven) into shown
+            group (run.Index, Cause: cause with { Signature = named.Signature })
+                by (Name: cause.Identity.Issue ?? named.Identity.Key, IsProven: isProven) into shown
             let trend = Create(runs, [.. shown])
             orderby !shown.Key.IsProven, trend.KnownIssue is not null, trend.Uncovered == 0,
                 shown.Last().Index descending
@@ -64,16 +65,15 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
     private static CauseTrend Create(IReadOnlyList<RunOutline> runs, List<(int Index, CauseOutline Cause)> shown)
     {
         var (last, cause) = shown[^1];
-        var issue = shown.Select(entry => entry.Cause).LastOrDefault(one => one.KnownIssue is not null);
         var since = runs.Skip(last + 1).Count(later => RunKind.Of(later) == RunKind.Of(runs[last]));
         var count = shown.DistinctBy(entry => entry.Index).Count();
         return new CauseTrend(cause.Mechanism, cause.What, count, runs[shown[0].Index], runs[last], since)
         {
             Signature = cause.Signature,
-            KnownIssue = issue?.KnownIssue,
-            KnownIssueLink = issue?.KnownIssueLink,
-            Uncovered = shown.Count(entry =>
-                issue is not null && entry.Cause.KnownIssue is null && runs[entry.Index].RecordedOutcome is not null),
+            KnownIssue = shown.Select(entry => entry.Cause.Identity.Issue).LastOrDefault(id => id is not null),
+            KnownIssueLink = shown.Select(entry => entry.Cause.KnownIssueLink).LastOrDefault(link => link is not null),
+            Uncovered = shown.Where(entry => entry.Cause.Identity is { Issue: not null, IsKnown: false })
+                .DistinctBy(entry => entry.Index).Count(),
         };
     }
 }

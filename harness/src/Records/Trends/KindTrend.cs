@@ -39,8 +39,8 @@ internal sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, 
     private static bool IsAcceptedIn(RunOutline failed, RunOutline other) =>
         failed is { Outcome: Verdict.Invalid, Causes.IsEmpty: false }
         && other.Verdict == Verdict.Invalid
-        && failed.Causes.Where(cause => cause.KnownIssue is null).All(cause => other.Causes.Any(same =>
-            (same.Signature ?? same.Mechanism) == (cause.Signature ?? cause.Mechanism)));
+        && failed.Causes.Where(cause => cause.KnownIssue is null)
+            .All(cause => other.Causes.Any(same => same.Identity.Appearance == cause.Identity.Appearance));
 
     private static int Count(IEnumerable<RunOutline> runs, Verdict verdict) => runs.Count(run => run.Outcome == verdict);
 }

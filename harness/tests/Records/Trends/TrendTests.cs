@@ -65,7 +65,7 @@ internal class TrendTests
     }
 
     [Test]
-    public void A_signature_is_one_row_and_new_causes_precede_known_ones()
+    public void A_known_issue_is_one_row_and_new_causes_precede_known_ones()
     {
         var halt = new CauseOutline("node-halted", "keys missed", 1) { Signature = "keys-missed", KnownIssue = "U-11" };
         CauseOutline[] causes =
@@ -85,6 +85,31 @@ internal class TrendTests
             CauseTrend.Of(runs).Select(trend => (trend.Status, trend.Runs)),
             Is.EqualTo([("new", 1), ("known issue U-11", 3)]));
         Assert.That(KindTrend.Of(runs).Single().Valid, Is.EqualTo(2));
+    }
+
+    [Test]
+    public void Bugs_that_share_a_signature_have_a_row_each()
+    {
+        const string Mechanism = "not-linearizable";
+        var plain = new CauseOutline(Mechanism, "the history is not linearizable: sets", 1) { Signature = Mechanism };
+        CauseOutline[] causes =
+        [
+            plain with { KnownIssue = "U-08" },
+            plain with { KnownIssue = "U-08", Signature = "stale-read" },
+            plain with { KnownIssue = "U-70" },
+            plain with { Issue = "U-70" },
+            plain,
+            plain with { What = "LTRIM on a list: the reply is wrong" },
+            plain with { What = "a title", Step = "LTRIM on a list: the reply is wrong" },
+            plain with { What = "another title", Step = "DEL on a set: the reply is wrong" },
+        ];
+        var runs = causes.Select((cause, number) =>
+            ArchiveSample.Outline(number, Verdict.Invalid) with { Causes = [cause], RecordedOutcome = Verdict.Invalid });
+
+        Assert.That(
+            CauseTrend.Of([.. runs]).Select(trend => (trend.Status, trend.Runs)),
+            Is.EqualTo(
+                [("new", 1), ("new", 2), ("new", 1), ("new in 1 of 2, else known issue U-70", 2), ("known issue U-08", 2)]));
     }
 
     [TestCase("lost", 0)]

@@ -70,7 +70,7 @@ internal sealed class CampaignProgress(
             {
                 { NewCauses.IsEmpty: false } => "new: " + string.Join(
                     ", ",
-                    decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal)),
+                    decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Key).Distinct(StringComparer.Ordinal)),
                 { Reason: OutcomeReason.PreventedByKnownIssue } => $"cut short by {NameKnown(decided)}",
                 { Reason: OutcomeReason.NotTested } => "not tested, to avoid a known bug",
                 { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",

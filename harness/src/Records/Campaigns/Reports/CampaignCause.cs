@@ -57,9 +57,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         where outcome.Judgement?.Verdict == Verdict.Invalid
         from cause in outcome.Judgement!.Causes
         let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
-        let race = cause.Known is null ? cause.First.Diagnosis : null
         let once = cause.Known is null && outcome.Judgement!.SeenOnce is not null ? outcome.Entry : null
-        group (Cause: cause, Outcome: outcome) by (Identify(cause), race, cause.Known, beyond, once) into shown
+        group (Cause: cause, Outcome: outcome) by (Identify(cause), cause.Known, beyond, once) into shown
         let found = Create([.. shown], result)
         orderby found.Runs descending
         select found;
@@ -76,8 +75,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     }
 
     private static string Identify(Cause cause) =>
-        cause.Known ?? cause.Unfixed.FirstOrDefault()?.Id ?? cause.Signature
-        ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
+        cause.Mechanism == CauseRecord.NoMechanism ? cause.What : CauseIdentity.Of(cause).Key;
 
     private static CampaignCause Create(List<(Cause Cause, CampaignOutcome Outcome)> shown, CampaignResult result)
     {
@@ -88,6 +86,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         {
             Signatures = [.. shown.Select(entry => entry.Cause.Signature).OfType<string>().Distinct(StringComparer.Ordinal)],
             ShownBy = [.. outcomes.Select(CauseSighting.Of)],
+            Step = CauseIdentity.Of(cause).Step,
             Known = cause.Known,
             NotAccepted = cause.NotAccepted,
         };

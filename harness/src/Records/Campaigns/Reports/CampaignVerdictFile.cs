@@ -43,6 +43,7 @@ internal static class CampaignVerdictFile
                 found.Cause.Signature,
                 found.Cause.Mechanism,
                 found.Cause.What,
+                found.Record.Step,
                 found.Cause.Known,
                 found.Cause.NotAccepted,
                 found.Runs,
