@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Disks.Keys;
-using Elastickv.Jepsen.Checker.Disks.Nonces;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
@@ -46,7 +45,7 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
     public (LifeAudit Audit, DecodedDisk Disk) Add(IReadOnlyList<DiskImage> images)
     {
         var sidecars = images.Select(DecodedDisk.ReadSidecar).OfType<Sidecar>().Aggregate(
-            Sidecars, (known, next) => ListWrapped([next]).IsSubsetOf(ListWrapped(known)) ? known : known.Add(next));
+            Sidecars, (known, next) => ListKeys([next]).IsSubsetOf(ListKeys(known)) ? known : known.Add(next));
         using var ring = new KeyRing();
         foreach (var sidecar in sidecars)
             ring.Add(sidecar, Unwrap);
@@ -60,7 +59,7 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
     public HashSet<string> Check(DecodedDisk disk, string output, Action<string, string>? locate = null)
     {
         var (found, rules) = (new HashSet<string>(StringComparer.Ordinal), new PlacementRules(Phases));
-        var keys = ListWrapped(Sidecars).Select(wrapped => Unwrap(Convert.FromBase64String(wrapped))).OfType<byte[]>()
+        var keys = ListKeys(Sidecars).Select(key => Unwrap(Convert.FromBase64String(key.Wrapped))).OfType<byte[]>()
             .Concat(Keks.Select(kek => kek.ToArray())).SelectMany(Spell).ToList();
         var contents = disk.Image.Files.Select(file => (file.Path, Places.Of(file.Path), file.ReadContent()))
             .Concat(disk.Rows.Where(row => row.Seal == DecodedDisk.Clear)
@@ -82,11 +81,12 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
 
         if (disk.HasUndecryptable)
             found.Add(LifeViolations.Undecryptable);
-        using var ledger = new NonceLedger();
-        foreach (var one in Nonces)
+
+        // A row and a log entry that share a nonce violate both kinds.
+        var reused = Nonces.GroupBy(one => (one.Key, one.Nonce)).Where(uses => uses.Skip(1).Any());
+        foreach (var one in reused.SelectMany(uses => uses))
         {
-            if (ledger.Add(one.Key, one.Nonce, new NonceUse(one.Tag, disk.Image, "", 0)) is not null
-                && found.Add(one.Purpose == KeyPurpose.Raft ? LifeViolations.RaftNonce : LifeViolations.StorageNonce))
+            if (found.Add(one.Purpose == KeyPurpose.Raft ? LifeViolations.RaftNonce : LifeViolations.StorageNonce))
             {
                 locate?.Invoke(
                     $"two envelopes on {disk.Image.Node} have one nonce",
@@ -108,8 +108,12 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
 
     public byte[]? FindKey(uint id) => FindWrapped(id) is { } wrapped ? Unwrap(wrapped) : null;
 
-    private static HashSet<string> ListWrapped(IEnumerable<Sidecar> sidecars) =>
-        [.. sidecars.SelectMany(sidecar => sidecar.Keys.Values, (_, key) => Convert.ToBase64String(key.Wrapped.Span))];
+    /// <summary>Lists each wrapped key with its id, since two ids may have the same bytes.</summary>
+    private static HashSet<(uint Id, string Wrapped)> ListKeys(IEnumerable<Sidecar> sidecars) =>
+    [
+        .. sidecars.SelectMany(sidecar => sidecar.Keys)
+            .Select(key => (key.Key, Convert.ToBase64String(key.Value.Wrapped.Span))),
+    ];
 
     private static byte[][] Spell(byte[] key) =>
     [
