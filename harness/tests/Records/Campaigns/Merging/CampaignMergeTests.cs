@@ -44,6 +44,17 @@ internal sealed class CampaignMergeTests : IDisposable
         Assert.That(Encoding.UTF8.GetString(junit.ToArray()), Does.Contain("<error type=\"incomplete\" message=\"shard 2/2 is missing\""));
     }
 
+    [TestCase("1/1")]
+    [TestCase("2/2")]
+    public void The_summary_names_the_shard_of_a_failure_and_no_path_of_the_merging_machine(string shard)
+    {
+        Store(shard, CampaignSample.Outcome(CampaignSample.Run("a"), Verdict.Invalid));
+
+        var summary = MarkdownSummary.Of(Merge());
+
+        Assert.That(summary, Does.Match($"Run [^ ]+ in shard {shard}").And.Not.Contain(_folder.Path));
+    }
+
     [Test]
     public void An_unfinished_shard_makes_it_unknown()
     {

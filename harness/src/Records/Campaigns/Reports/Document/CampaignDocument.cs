@@ -111,12 +111,19 @@ internal sealed class CampaignDocument(CampaignResult result)
             yield return ("Required", string.Join(' ', required.Select(row => row.Promise.Text)));
     }
 
-    private static ReportItem MakePortable(ReportItem item) => item with
+    private ReportItem MakePortable(ReportItem item) => item with
     {
         Command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory),
-        Files = item.Files is null ? null : PortableCommand.FormatPath(item.Files, Environment.CurrentDirectory),
+        Files = item.Files is null ? null : FormatFolder(item.Files),
         Symptoms = [.. item.Symptoms.Select(MakePortable)],
     };
+
+    /// <summary>Returns null for a folder that a merge found outside the checkout, since the reader lacks it.</summary>
+    private string? FormatFolder(string path) =>
+        PortableCommand.FormatPath(path, Environment.CurrentDirectory) is var shown
+        && (result.Sources.IsEmpty || !Path.IsPathRooted(shown))
+            ? shown
+            : null;
 
     private static ReportItem Describe(CampaignGap gap) => new(
         UntestedSection.Word(gap.Item.Reason),

@@ -82,7 +82,7 @@ internal static class CampaignProblems
     }
 
     private static string? NameShard(CampaignOutcome run) =>
-        run.Shard is { Count: > 1 } shard ? $"The run is in shard {shard}." : null;
+        run.Shard is null ? null : $"Run {OutcomeText.FormatLocation(run)}.";
 
     private static ReportItem Describe(CampaignOutcome run) =>
         ReportItem.Problem(Verdict.Unknown, ShortText.Of(OutcomeText.Describe(run))) with
