@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -33,6 +34,7 @@ internal static class CommandLine
         bool ownsProcess = false)
     {
         using var signals = new Signals();
+        using var builds = new NamedBuilds(signals.Abort);
         args = ExpandAliases(args);
         var parsed = CreateRoot(faults, signals).Parse(args);
         if (parsed.Errors.Count > 0 || ParseErrorText.FindStrayOption(parsed) is not null)
@@ -60,15 +62,16 @@ internal static class CommandLine
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
             };
-            return await (FormatsOption.Read(parsed)?.Apply(Invoke) ?? Invoke());
+            var code = await (FormatsOption.Read(parsed)?.Apply(Invoke) ?? Invoke());
+            return builds.Loss is { } loss ? throw new BadInputException(loss) : code;
 
             Task<int> Invoke() => ownsProcess && LinuxOnly.CommandOf(parsed) is { } name
                 ? MachineSetup.RunAsync(name, stop => parsed.InvokeAsync(configuration, stop), error, signals.Stop)
                 : parsed.InvokeAsync(configuration, signals.Stop);
         }
-        catch (Exception exception) when (IsBadInput(exception))
+        catch (Exception exception) when (builds.Loss is not null || IsBadInput(exception))
         {
-            await error.WriteLineAsync(ErrorLine.Of(ProjectOptions.Locate(parsed, exception.Message)));
+            await error.WriteLineAsync(ErrorLine.Of(builds.Loss ?? ProjectOptions.Locate(parsed, exception.Message)));
             return ExitCode.BadInput;
         }
         catch (OperationCanceledException) when (signals.Stop.IsCancellationRequested)

@@ -1,8 +1,12 @@
 using Elastickv.Jepsen.Cli;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Nemesis;
+
+if (OperatingSystem.IsLinux())
+    InheritedSignals.Reset();
 
 const int NarrowestTerminal = 60;
 if (!Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns)

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Harness.Clusters.Builds;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>The local executable that provides the <c>encryption</c> admin commands.</summary>
@@ -16,8 +18,11 @@ internal sealed record AdminTool(string Program, bool IsSubcommand)
     internal static AdminTool? Find(string? named, string? binary, bool isInBinary)
     {
         var program = named ?? (isInBinary || binary is null ? binary : Path.Combine(binary, "..", Name));
-        return program is not null && Path.GetFullPath(program) is var path && File.Exists(path)
-            && File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute)
+        if (program is null)
+            return null;
+        var path = Path.GetFullPath(program);
+        var file = NamedBuilds.Locate(path);
+        return File.Exists(file) && File.GetUnixFileMode(file).HasFlag(UnixFileMode.UserExecute)
             ? new AdminTool(path, named is null && isInBinary)
             : null;
     }

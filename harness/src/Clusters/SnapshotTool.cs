@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Harness.Clusters.Builds;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
@@ -17,7 +19,7 @@ internal sealed record SnapshotTool(string Program, string RunDirectory)
             .Prepend(Path.GetDirectoryName(binary))
             .Select(folder => folder is null ? null : Path.Combine(folder, Name))
             .Prepend(isInBinary ? binary : null)
-            .FirstOrDefault(File.Exists);
+            .FirstOrDefault(path => path is not null && File.Exists(NamedBuilds.Locate(path)));
         return program is null ? null : new SnapshotTool(Path.GetFullPath(program), Path.GetFullPath(runDirectory));
     }
 }

@@ -28,11 +28,7 @@ internal sealed class Signals : IDisposable
     public Signals(CancellationToken end)
     {
         _registrations = [];
-        _end = end.Register(() =>
-        {
-            _stop.Cancel();
-            _abandon.Cancel();
-        });
+        _end = end.Register(Abort);
     }
 
     /// <summary>A token cancelled by the first signal, to stop gracefully.</summary>
@@ -45,6 +41,13 @@ internal sealed class Signals : IDisposable
     /// The callback that acknowledges a signal, passed true for the second; null for commands that stop immediately.
     /// </summary>
     public Action<bool>? OnSignal { get; set; }
+
+    /// <summary>Ends all work at once and silently.</summary>
+    public void Abort()
+    {
+        _stop.Cancel();
+        _abandon.Cancel();
+    }
 
     /// <summary>Handles one signal. Returns false if the process should terminate.</summary>
     internal bool HandleSignal()

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
@@ -32,7 +33,7 @@ internal sealed class ImageSupply(EngineClient engine, Action<string> report, Ti
     public async Task<EngineImage> NodeAsync(string image, CancellationToken cancellationToken)
     {
         if (await engine.Things.FindImageAsync(image, cancellationToken) is { } present)
-            return present;
+            return NamedBuilds.PinImage($"{engine.Address}", image, present);
         if (IsLocal(image))
         {
             throw new ClusterException(
@@ -40,7 +41,8 @@ internal sealed class ImageSupply(EngineClient engine, Action<string> report, Ti
                 + "run the reference node with --driver process, or name your own image with --image.");
         }
 
-        return await PullAsync(image, "check the name, and run docker login if the image is private", cancellationToken);
+        const string Remedy = "check the name, and run docker login if the image is private";
+        return NamedBuilds.PinImage($"{engine.Address}", image, await PullAsync(image, Remedy, cancellationToken));
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net.Sockets;
 using System.Text;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
@@ -31,13 +32,15 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     public static NodeProgram Find(
         string path, ProcessRegistry registry, ImmutableDictionary<string, string> environment, TimeProvider time)
     {
-        if (Directory.Exists(path))
+        // A build that is known stays usable while its file is missing, as during a rebuild.
+        var file = NamedBuilds.Locate(path);
+        if (Directory.Exists(file))
             throw new ClusterException($"node binary {path} is a directory: pass the executable to --node-binary");
-        if (!File.Exists(path))
+        if (!File.Exists(file))
             throw new ClusterException(
                 $"node binary {path} does not exist: build it or pass another path to --node-binary");
         const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
-        if ((File.GetUnixFileMode(path) & Executable) == UnixFileMode.None)
+        if ((File.GetUnixFileMode(file) & Executable) == UnixFileMode.None)
             throw new ClusterException(
                 $"node binary {path} is not executable: run chmod +x on it or pass another path to --node-binary");
 
@@ -51,13 +54,13 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         ImmutableArray<string> arguments, string folder, LogFile log, long? maxFileSize = null)
     {
         var output = new ExitOutput();
-        var command = new ProcessCommand(path, arguments, folder, environment);
+        var command = new ProcessCommand(NamedBuilds.Locate(path), arguments, folder, environment);
 
         // The shell counts blocks of 512 bytes. With the signal ignored, a write past the limit returns an error.
         if (maxFileSize is { } bytes)
         {
             var script = $"trap '' XFSZ; ulimit -f {bytes / 512} && exec \"$@\"";
-            command = command with { Program = "sh", Arguments = ["-c", script, "sh", path, .. arguments] };
+            command = command with { Program = "sh", Arguments = ["-c", script, "sh", command.Program, .. arguments] };
         }
 
         var process = await SpawnAsync(command, line =>
@@ -92,7 +95,8 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
 
     private bool IsScript()
     {
-        using var file = File.Exists(path) ? File.OpenRead(path) : Stream.Null;
+        var named = NamedBuilds.Locate(path);
+        using var file = File.Exists(named) ? File.OpenRead(named) : Stream.Null;
         return (file.ReadByte(), file.ReadByte()) is ('#', '!');
     }
 
@@ -116,7 +120,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
-        var process = await SpawnAsync(new(path, arguments, folder, environment), line =>
+        var process = await SpawnAsync(new(NamedBuilds.Locate(path), arguments, folder, environment), line =>
         {
             log?.Append(line.Span);
             AppendOutput(output, line);

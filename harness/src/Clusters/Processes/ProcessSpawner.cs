@@ -12,6 +12,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 internal sealed class ProcessSpawner
 {
     private static readonly Lazy<ProcessSpawner> Instance = new(() => new ProcessSpawner());
+    private static readonly TimeSpan TrialLimit = TimeSpan.FromSeconds(60);
 
     private readonly BlockingCollection<Action> _work = [];
     private ImmutableArray<string>? _prefix;
@@ -75,8 +76,12 @@ internal sealed class ProcessSpawner
         try
         {
             using var trial = Start(wrapper, new("true", [], Folder: "/", ImmutableDictionary<string, string>.Empty));
-            trial.WaitForExit();
-            return trial.ExitCode == 0;
+            if (trial.WaitForExit(TrialLimit))
+                return trial.ExitCode == 0;
+            trial.Kill();
+            throw new ClusterException(
+                $"the exit of a trial process was not seen in {TrialLimit.TotalSeconds} s: check that the machine is "
+                + "not stalled, and that SIGCHLD is neither ignored nor blocked");
         }
         catch (System.ComponentModel.Win32Exception)
         {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -22,7 +23,7 @@ internal sealed class UpgradeOption
     public RunSubject AddTo(RunSubject subject, ParseResult parsed) => (parsed.GetValue(Option), subject.Driver) switch
     {
         (null, _) => subject,
-        (var file, RunSubject.ProcessDriver) => File.Exists(file)
+        (var file, RunSubject.ProcessDriver) => File.Exists(NamedBuilds.Locate(file))
             ? subject with { Previous = Path.GetFullPath(file) }
             : throw new BadInputException(
                 $"--upgrade-from {file} is not a file: name a binary, or use --driver docker for an image."),

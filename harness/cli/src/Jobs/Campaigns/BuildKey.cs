@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 
@@ -30,10 +31,12 @@ internal static class BuildKey
         var build = against.Node;
         var stated = build.Driver == RunSubject.DockerDriver
             ? (await Subjects.FindImageAsync(build.Node, engine, stop)).Labels.GetValueOrDefault(Label)
-            : against.NamedCommit is { } commit && ReadGoBuild(build.Node) is { } flags ? $"{commit} {flags}" : null;
+            : against.NamedCommit is { } commit && ReadGoBuild(NamedBuilds.Locate(build.Node)) is { } flags
+                ? $"{commit} {flags}"
+                : null;
         return stated is { Length: > 0 }
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(stated)))
-            : await Subjects.DigestAsync(build, engine, stop) ?? "missing";
+            : await Subjects.IdentifyAsync(build, engine, stop) ?? "missing";
     }
 
     /// <summary>

@@ -13,16 +13,9 @@ internal static class CampaignCoverage
 
     /// <returns>The lines for the summaries; none for other builds.</returns>
     public static async Task<ImmutableArray<string>> WriteAsync(
-        CampaignOrder order,
-        IReadOnlyDictionary<string, string> identity,
-        CampaignFolder folder,
-        TextWriter output,
-        CancellationToken stop)
+        string store, Campaign campaign, CampaignFolder folder, TextWriter output, CancellationToken stop)
     {
-        var targets =
-            from subject in order.Subjects
-            let digest = identity[$"node {subject.DriverName}"]
-            select GoCoverage.FindTarget(order.Store, digest.Length > 0 ? digest : null, isBase: false);
+        var targets = campaign.Tested.Subjects.Select(one => GoCoverage.FindTarget(store, one.Digest, isBase: false));
         try
         {
             var counters = targets.Distinct(StringComparer.Ordinal).Where(GoCounters.AreIn).ToList();

@@ -43,10 +43,11 @@ internal static class CampaignIdentity
 
         foreach (var subject in order.Subjects)
         {
-            identity[$"node {subject.DriverName}"] = await Subjects.DigestAsync(subject.Node, engine: null, stop) ?? "";
+            identity[$"node {subject.DriverName}"] = await Subjects.IdentifyAsync(subject.Node, null, stop) ?? "";
             if (subject.Node.Previous is { } previous)
                 identity["previous build"] =
-                    await Subjects.DigestAsync(subject.Node with { Node = previous, IsNamed = true }, null, stop) ?? "";
+                    await Subjects.IdentifyAsync(subject.Node with { Node = previous, IsNamed = true }, null, stop)
+                        ?? "";
         }
 
         return identity;

@@ -66,7 +66,7 @@ internal static class CampaignSession
         var context = new StageContext(order, folder, output, signals) { Journal = journal, Runs = new(campaign, []) };
         await context.RunAsync(stages);
         ShardFile.Write(folder, context.Runs.Campaign, order.Shard, shared);
-        var coverage = await CampaignCoverage.WriteAsync(order, identity, folder, output, signals.Stop);
+        var coverage = await CampaignCoverage.WriteAsync(order.Store, campaign, folder, output, signals.Stop);
         if (order.Points is { } targets)
             coverage = coverage.Add(new DirectedRuns(order, targets, folder).WriteReports(context.Runs).Describe());
         var result = context.Runs.WithComparisons(folder) with { CodeCoverage = coverage, Baseline = order.Baseline };

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
@@ -31,6 +32,8 @@ internal static class Subjects
             {
                 IsNamed = binary is not null
             };
+        if (driver == Driver.Process)
+            NamedBuilds.Pin(subject.Node);
         commit ??= driver == Driver.Docker ? NodeCommit.OfImage(subject.Node) : NodeCommit.OfBinary(subject.Node);
         var isModified = driver == Driver.Process && commit is not null && NodeCommit.IsModified(subject.Node);
         return subject with { Commit = commit, IsModified = isModified, Suite = SuiteVersion };
@@ -76,11 +79,22 @@ internal static class Subjects
         // The reference node's executable is only a launcher, and is the same in every build.
         if (!subject.IsNamed && NodeBinary.Digest() is { } library)
             return Sha256 + library;
+        if (NamedBuilds.Pin(subject.Node) is { } named)
+            return Sha256 + named.Digest;
         if (!File.Exists(subject.Node))
             return null;
         await using var file = File.OpenRead(subject.Node);
         return Sha256 + Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop));
     }
+
+    /// <summary>
+    /// Returns the digest under which a build's results may be used again. That of a wrapper also covers the programs
+    /// that it starts.
+    /// </summary>
+    public static async Task<string?> IdentifyAsync(RunSubject subject, EngineAddress? engine, CancellationToken stop) =>
+        subject is { Driver: RunSubject.ProcessDriver, IsNamed: true } && NamedBuilds.Pin(subject.Node) is { } named
+            ? Sha256 + named.WholeDigest
+            : await DigestAsync(subject, engine, stop);
 
     public static async Task<EngineImage> FindImageAsync(string name, EngineAddress? engine, CancellationToken stop)
     {
