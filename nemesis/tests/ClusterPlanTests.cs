@@ -43,7 +43,7 @@ internal sealed class ClusterPlanTests
         var faults = FaultsOf(seed, Usual with { KekService = KeyServiceKind.Vault });
 
         Assert.That(faults.Select(fault => fault.Name), Does.Contain("key-service-outage"));
-        Assert.That(faults.Where(fault => fault.NeedsKekFile), Is.Empty);
+        Assert.That(faults.Where(fault => fault.Has(FaultTraits.NeedsKekFile)), Is.Empty);
     }
 
     [Test]

@@ -36,6 +36,6 @@ internal class FaultCatalogueTests : FaultFixture
     /// <summary>NodeDefectsTests checks the defects that are named.</summary>
     [Test]
     public void Every_fault_has_a_planted_defect_or_a_detection_test() => Assert.That(
-        FaultCatalogue.All.Where(fault => fault.Proof is null).Select(fault => fault.Name),
+        FaultCatalogue.All.Where(fault => fault.Description.Proof is null).Select(fault => fault.Name),
         Is.SubsetOf(BiteTests.Names.Concat(ContainerBiteTests.Names).Concat(JudgedFaultTests.Names)));
 }

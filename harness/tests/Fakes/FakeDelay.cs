@@ -7,19 +7,19 @@ namespace Elastickv.Jepsen.Harness.Tests.Fakes;
 /// <summary>A fault with a parameter that stops no node, and in fact does nothing.</summary>
 internal sealed record FakeDelay : Fault
 {
-    public override string Name => "delay";
-
-    public override string Group => "links";
-
-    public override string Summary => "Bytes are late.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "delay",
+        Group = "links",
+        Summary = "Bytes are late.",
+        Traits = (Lags ? FaultTraits.ForcesSnapshot : FaultTraits.None),
+    };
 
     [JsonRequired]
     public TimeSpan By { get; init; }
 
     /// <summary>Whether it claims that its nodes get a snapshot.</summary>
     internal bool Lags { get; init; }
-
-    public override bool ForcesSnapshot => Lags;
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) => machine.Delays ? null : new Obstacle("nothing can be late", "buy a slower cable");
 

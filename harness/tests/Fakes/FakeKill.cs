@@ -6,13 +6,13 @@ namespace Elastickv.Jepsen.Harness.Tests.Fakes;
 /// <summary>Kills its nodes and starts them again.</summary>
 internal sealed record FakeKill : Fault
 {
-    public override string Name => "kill";
-
-    public override string Group => "nodes";
-
-    public override string Summary => "A node is killed.";
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill",
+        Group = "nodes",
+        Summary = "A node is killed.",
+        Traits = FaultTraits.Stops,
+    };
 
     internal bool WipesSidecar { get; init; }
 

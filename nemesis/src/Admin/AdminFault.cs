@@ -16,12 +16,6 @@ internal abstract record AdminFault : Fault
     /// <summary>The timeout of an admin call, before scaling.</summary>
     protected static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
-    public override string Group => "admin";
-
-    public override bool NeedsEncryption => true;
-
-    public override bool MayTakeStep => true;
-
     /// <summary>The <see cref="RolloutAction"/> whose admin call is misused; null for the next rollout step.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Action
@@ -32,8 +26,6 @@ internal abstract record AdminFault : Fault
             : throw new PlanException(
                 $"unknown rollout step {value}; use one of {string.Join(", ", RolloutAction.InOrder)}.");
     }
-
-    public override bool IsSporadic => true;
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, TimeSpan.Zero);
 

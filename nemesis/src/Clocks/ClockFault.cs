@@ -18,8 +18,6 @@ internal abstract record ClockFault : NodeFault
     /// </summary>
     private static readonly double[] OffsetChoices = [0.2, 2, 5, 60, 3600];
 
-    public sealed override string Group => "clock";
-
     /// <summary>The clock offset in seconds; negative for the past.</summary>
     [JsonRequired]
     public double Seconds { get; init; }

@@ -7,10 +7,6 @@ namespace Elastickv.Jepsen.Nemesis.Disks;
 /// <summary>Base class for disk faults that require each node to have its own file system.</summary>
 internal abstract record DiskFault : NodeFault
 {
-    public sealed override string Group => "disk";
-
-    public sealed override bool NeedsVolumes => true;
-
     public sealed override Obstacle? ObstacleOn(MachineAbilities machine) =>
         machine.PowerObstacle is { } reason
             ? new Obstacle(reason, "run as root, with loop devices, mkfs.ext4 and the nodes on this machine")

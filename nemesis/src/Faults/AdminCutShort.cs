@@ -17,13 +17,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record AdminCutShort : AdminFault
 {
-    public override string Name => "admin-cut-short";
-
-    public override string Summary =>
-        "Calls a rollout step with a deadline of a few milliseconds. Writes must continue whether or not the step took "
-        + "effect.";
-
-    internal override FaultProof Proof => new("barrier-left-shut");
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-cut-short",
+        Group = FaultGroup.Admin,
+        Summary = "Calls a rollout step with a deadline of a few milliseconds. Writes must continue whether or not "
+            + "the step took effect.",
+        Traits = FaultTraits.Sporadic | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+        Proof = new("barrier-left-shut"),
+    };
 
     /// <summary>The call's deadline, serialized in seconds.</summary>
     [JsonRequired]

@@ -28,17 +28,15 @@ internal sealed record AdminEarly : Fault
     /// <summary>How long to repeat the call, since a single rejection may have an unrelated cause.</summary>
     private static readonly TimeSpan RetryDuration = TimeSpan.FromSeconds(1);
 
-    public override string Name => "admin-early";
-
-    public override string Group => "admin";
-
-    public override string Summary =>
-        "Asks the leader to retire a key that is still in use, or to rewrap keys under a KEK that some node lacks. The "
-        + "leader must reject the call.";
-
-    public override string? OptionalCall => Way == Rewrap ? AdminCall.Rewrap : AdminCall.Retire;
-
-    public override string? After => RolloutAction.RotateStorage;
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-early",
+        Group = FaultGroup.Admin,
+        Summary = "Asks the leader to retire a key that is still in use, or to rewrap keys under a KEK that some node "
+            + "lacks. The leader must reject the call.",
+        After = RolloutAction.RotateStorage,
+        OptionalCall = Way == Rewrap ? AdminCall.Rewrap : AdminCall.Retire,
+    };
 
     /// <summary>The premature operation to request: <c>Retirement</c> or <c>Rewrap</c>.</summary>
     [JsonRequired]

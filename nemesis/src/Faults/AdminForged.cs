@@ -16,19 +16,15 @@ internal sealed record AdminForged : Fault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
 
-    public override string Name => "admin-forged";
-
-    public override bool NeedsKekFile => true;
-
-    public override string Group => "admin";
-
-    public override string Summary =>
-        "Sends the leader admin calls with reused key ids, keys wrapped under another KEK and wrong epochs. It must "
-        + "reject each one.";
-
-    public override string? After => RolloutAction.Bootstrap;
-
-    public override bool IsSporadic => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-forged",
+        Group = FaultGroup.Admin,
+        Summary = "Sends the leader admin calls with reused key ids, keys wrapped under another KEK and wrong epochs. "
+            + "It must reject each one.",
+        Traits = FaultTraits.Sporadic | FaultTraits.NeedsKekFile,
+        After = RolloutAction.Bootstrap,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
 

@@ -11,9 +11,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Sends a rollout step to every follower. Each must reject it (D-183), or the nodes' keys diverge.</summary>
 internal sealed record AdminMisdirected : AdminFault
 {
-    public override string Name => "admin-misdirected";
-
-    public override string Summary => "Sends a rollout step to every follower. Each must reject it.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-misdirected",
+        Group = FaultGroup.Admin,
+        Summary = "Sends a rollout step to every follower. Each must reject it.",
+        Traits = FaultTraits.Sporadic | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [AdminWitness.FollowerReplied];
 

@@ -20,18 +20,16 @@ internal sealed record AdminRandom : Fault
     private const int MaxCalls = 100_000;
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
 
-    public override string Name => "admin-random";
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-random",
+        Group = FaultGroup.Admin,
+        Summary = "Sends the leader hundreds of admin calls with random fields. It must reject each one.",
+        Traits = FaultTraits.Sporadic,
 
-    public override string Group => "admin";
-
-    public override string Summary =>
-        "Sends the leader hundreds of admin calls with random fields. It must reject each one.";
-
-    /// <summary>
-    /// The rollout step that must come first: the key bootstrap. Until then, a node may legitimately accept a first
-    /// key.
-    /// </summary>
-    public override string? After => RolloutAction.Bootstrap;
+        // Until the bootstrap, a node may legitimately accept a first key.
+        After = RolloutAction.Bootstrap,
+    };
 
     /// <summary>The number of calls, from 1 to 100,000.</summary>
     [JsonRequired]
@@ -42,8 +40,6 @@ internal sealed record AdminRandom : Fault
     }
 
     public ulong Seed { get; init; }
-
-    public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() => [AdminWitness.LeaderReplied];
 

@@ -15,10 +15,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record AdminTwice : AdminFault
 {
-    public override string Name => "admin-twice";
-
-    public override string Summary =>
-        "Sends the same rollout step twice concurrently, then once more. It must take effect only once.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-twice",
+        Group = FaultGroup.Admin,
+        Summary = "Sends the same rollout step twice concurrently, then once more. It must take effect only once.",
+        Traits = FaultTraits.Sporadic | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.CallAnswered, "neither call got a response")];

@@ -15,15 +15,16 @@ internal sealed record BreakSnapshot : SlowSnapshotFault
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
-    public override string Name => "break-snapshot";
-
-    public override string Summary =>
-        "Resets the connections of a follower while a snapshot is on its way. The leader must send another, and the "
-        + "follower must not install a part.";
-
-    internal override FaultProof Proof => new("snapshot-failure-unreported");
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.DrawnLast;
+    internal override FaultDescription Description => new()
+    {
+        Name = "break-snapshot",
+        Group = FaultGroup.Network,
+        Summary = "Resets the connections of a follower while a snapshot is on its way. The leader must send another, "
+            + "and the follower must not install a part.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.ForcesSnapshot | FaultTraits.DrawnLast
+            | FaultTraits.Disables | FaultTraits.Sporadic,
+        Proof = new("snapshot-failure-unreported"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.SnapshotBroken, "no snapshot was on its way", WitnessMoment.Healed)];

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
@@ -10,10 +11,12 @@ internal sealed record ClockDrift : MovingClockFault
 {
     private static readonly TimeSpan Drifting = TimeSpan.FromSeconds(2);
 
-    public override string Name => "clock-drift";
-
-    public override string Summary =>
-        "Makes a node's wall clock run fast or slow, then resets it. Reads must not become stale.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "clock-drift",
+        Group = FaultGroup.Clock,
+        Summary = "Makes a node's wall clock run fast or slow, then resets it. Reads must not become stale.",
+    };
 
     protected override TimeSpan OffsetAt(int step, TimeSpan elapsed) => TimeSpan.FromSeconds(Seconds) * Math.Min(1, elapsed / Drifting);
 }

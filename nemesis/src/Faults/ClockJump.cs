@@ -8,10 +8,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Shifts a node's wall clock by a fixed offset until the fault is healed.</summary>
 internal sealed record ClockJump : ClockFault
 {
-    public override string Name => "clock-jump";
-
-    public override string Summary =>
-        "Moves a node's wall clock forward or back by up to an hour, then resets it. Reads must not become stale.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "clock-jump",
+        Group = FaultGroup.Clock,
+        Summary = "Moves a node's wall clock forward or back by up to an hour, then resets it. Reads must not become "
+            + "stale.",
+    };
 
     /// <summary>
     /// Plans a leadership transfer midway through a clock jump on the leader, so that its successor inherits skewed

@@ -20,24 +20,17 @@ internal sealed record ColdRestore : Fault
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
 
-    public override string Name => "cold-restore";
-
-    public override string Group => "process";
-
-    public override string Summary =>
-        "Stops the cluster, copies its disks and sidecars, destroys them, and starts from the copies. Without the KEK no node may start.";
-
-    internal override FaultProof Proof => new("kek-kept-on-disk");
-
-    public override bool OnlyByName => true;
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone;
-
-    public override bool StopsNodes => true;
-
-    public override bool NeedsKekFile => true;
-
-    public override string? After => RolloutAction.EnableStorageEnvelope;
+    internal override FaultDescription Description => new()
+    {
+        Name = "cold-restore",
+        Group = FaultGroup.Process,
+        Summary = "Stops the cluster, copies its disks and sidecars, destroys them, and starts from the copies. "
+            + "Without the KEK no node may start.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.OnlyByName | FaultTraits.Stops
+            | FaultTraits.NeedsKekFile,
+        After = RolloutAction.EnableStorageEnvelope,
+        Proof = new("kek-kept-on-disk"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.Restored, "no file was restored"), ProcessWitness.Misstarted(StartReason.WrongKek)];

@@ -32,17 +32,16 @@ internal sealed record Corrupt : SpoiltDiskFault
     /// <summary>The names of the locations that can be corrupted.</summary>
     public static ImmutableArray<string> Ways { get; } = [.. ByWay.Keys];
 
-    public override string Name => "corrupt";
-
-    public override string Summary =>
-        "Flips, zeroes or truncates bytes in a stopped node's files, restarts it and later replaces it. It may refuse "
-        + "to start or return errors, but must not serve wrong data.";
-
-    internal override FaultProof Proof => new("unopened-read-as-empty");
-
-    public override bool TransfersLeadership => true;
-
-    public override string? After => RolloutAction.EnableStorageEnvelope;
+    internal override FaultDescription Description => new()
+    {
+        Name = "corrupt",
+        Group = FaultGroup.Disk,
+        Summary = "Flips, zeroes or truncates bytes in a stopped node's files, restarts it and later replaces it. It "
+            + "may refuse to start or return errors, but must not serve wrong data.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Wipes | FaultTraits.TransfersLeadership,
+        After = RolloutAction.EnableStorageEnvelope,
+        Proof = new("unopened-read-as-empty"),
+    };
 
     /// <summary>The location to corrupt, one of <c>Ways</c>.</summary>
     [JsonRequired]

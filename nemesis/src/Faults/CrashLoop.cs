@@ -16,13 +16,14 @@ internal sealed record CrashLoop : NodeFault
 {
     private const int MaxKills = 50;
 
-    public override string Name => "crash-loop";
-
-    public override string Summary =>
-        "Kills a node several times in a row, each time as soon as it is up. It must keep starting and must not reuse "
-        + "a nonce.";
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "crash-loop",
+        Group = FaultGroup.Process,
+        Summary = "Kills a node several times in a row, each time as soon as it is up. It must keep starting and must "
+            + "not reuse a nonce.",
+        Traits = FaultTraits.Stops,
+    };
 
     /// <summary>The number of kills, from 1 to 50.</summary>
     [JsonRequired]

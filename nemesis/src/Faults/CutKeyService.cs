@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
@@ -13,10 +14,15 @@ internal sealed record CutKeyService : KeyServiceFault<KeyServiceCounted>
 
     private const int CountedSeconds = 5;
 
-    public override string Name => "cut-key-service";
-
-    public override string Summary =>
-        "With --kek-service, counts the calls to the service, then takes it down. Nodes must keep serving.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "cut-key-service",
+        Group = FaultGroup.Keys,
+        Summary = "With --kek-service, counts the calls to the service, then takes it down. Nodes must keep serving.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.RunsAlone | FaultTraits.ExpectsService,
+        After = RolloutAction.RotateRaft,
+        Proof = FaultProof.None,
+    };
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(
         this with { Targets = [chance.AnyNode()] },

@@ -14,15 +14,14 @@ internal sealed record DiskFull : DiskFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
-    public override string Name => "disk-full";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.FailsWrites;
-
-    public override string Summary =>
-        "Fills a node's disk, then frees the space and restarts the node. It must start and keep every acknowledged "
-        + "write.";
-
-    public override bool RestartsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "disk-full",
+        Group = FaultGroup.Disk,
+        Summary = "Fills a node's disk, then frees the space and restarts the node. It must start and keep every "
+            + "acknowledged write.",
+        Traits = FaultTraits.FailsWrites | FaultTraits.NeedsVolumes | FaultTraits.Restarts,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [MachineWitness.DiskFilled];
 

@@ -21,15 +21,15 @@ internal sealed record DiskRollback : SpoiltDiskFault
 
     private readonly ConcurrentDictionary<string, DiskImage> _earlier = new(StringComparer.Ordinal);
 
-    public override string Name => "disk-rollback";
-
-    public override string Summary =>
-        "Restores a node's whole disk to its state of a few seconds earlier, then replaces the node. It must refuse to "
-        + "run, or else lose no write and reuse no nonce.";
-
-    internal override FaultProof Proof => new("lost-log-forgiven");
-
-    public override bool TransfersLeadership => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "disk-rollback",
+        Group = FaultGroup.Disk,
+        Summary = "Restores a node's whole disk to its state of a few seconds earlier, then replaces the node. It "
+            + "must refuse to run, or else lose no write and reuse no nonce.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Wipes | FaultTraits.TransfersLeadership,
+        Proof = new("lost-log-forgiven"),
+    };
 
     /// <summary>
     /// Whether the node is made leader before and after the rollback, so that it encrypts Raft entries twice from the

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -28,12 +29,14 @@ internal sealed record DroppedFlags : MisstartFault
         [All] = EncryptionFlags.All,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    public override string Name => "dropped-flags";
-
-    public override bool NeedsKekFile => true;
-
-    public override string Summary =>
-        "Starts an encrypted node without some or all of its encryption flags. It must refuse to start.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "dropped-flags",
+        Group = FaultGroup.Keys,
+        Summary = "Starts an encrypted node without some or all of its encryption flags. It must refuse to start.",
+        Traits = FaultTraits.Stops | FaultTraits.NeedsKekFile,
+        After = RolloutAction.Bootstrap,
+    };
 
     protected override ImmutableArray<string> Ways => Every;
 

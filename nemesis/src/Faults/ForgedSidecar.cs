@@ -20,19 +20,15 @@ internal sealed record ForgedSidecar : NodeFault, IHasWays
 
     ImmutableArray<string> IHasWays.Ways => Ways;
 
-    public override string Name => "forged-sidecar";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Kills a node and makes its keys.json invalid in one of several ways. It must refuse to start until the "
-        + "original is restored.";
-
-    public override bool StopsNodes => true;
-
-    public override bool ForgesFiles => true;
-
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultDescription Description => new()
+    {
+        Name = "forged-sidecar",
+        Group = FaultGroup.Keys,
+        Summary = "Kills a node and makes its keys.json invalid in one of several ways. It must refuse to start until "
+            + "the original is restored.",
+        Traits = FaultTraits.Stops | FaultTraits.ForgesFiles,
+        After = RolloutAction.Bootstrap,
+    };
 
     /// <summary>The invalid edit to apply to the sidecar, one of <see cref="Ways"/>.</summary>
     [JsonRequired]

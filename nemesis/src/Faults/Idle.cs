@@ -16,16 +16,14 @@ internal sealed record Idle : Fault
 
     private long _heldBefore;
 
-    public override string Name => "idle";
-
-    public override string Group => "clients";
-
-    public override string Summary =>
-        "Stops sending client requests to a node for a while. If it is the leader, every write is forwarded.";
-
-    internal override FaultProof Proof => new("lease-entries-clear");
-
-    public override bool IsSporadic => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "idle",
+        Group = FaultGroup.Clients,
+        Summary = "Stops sending client requests to a node for a while. If it is the leader, every write is forwarded.",
+        Traits = FaultTraits.Sporadic,
+        Proof = new("lease-entries-clear"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.ClientsHeld, "no client request was held back", WitnessMoment.Healed)];

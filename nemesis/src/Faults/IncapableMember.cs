@@ -17,16 +17,13 @@ internal sealed record IncapableMember : FlaglessFault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(6);
 
-    public override string Name => "incapable-member";
-
-    public override string Group => "keys";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.CallsAdmin;
-
-    public override string Summary =>
-        "Requests a bootstrap while one member runs without a KEK. The leader must reject it.";
-
-    public override bool MayTakeStep => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "incapable-member",
+        Group = FaultGroup.Keys,
+        Summary = "Requests a bootstrap while one member runs without a KEK. The leader must reject it.",
+        Traits = FaultTraits.CallsAdmin | FaultTraits.Restarts | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+    };
 
     protected override ImmutableArray<string> Without => EncryptionFlags.OfCapability;
 

@@ -28,15 +28,15 @@ internal sealed record IncapableNewcomer : MembershipFault
     /// <summary>The names of the defects that the joining member can have.</summary>
     public static ImmutableArray<string> Ways { get; } = [Keyless, Colliding, Silent];
 
-    public override string Name => "incapable-newcomer";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.CallsAdmin;
-
-    public override string Summary =>
-        "Adds a member that has no KEK, has a colliding 16-bit node id, or is unreachable. The leader of an encrypted "
-        + "cluster must reject it.";
-
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultDescription Description => new()
+    {
+        Name = "incapable-newcomer",
+        Group = FaultGroup.Membership,
+        Summary = "Adds a member that has no KEK, has a colliding 16-bit node id, or is unreachable. The leader of an "
+            + "encrypted cluster must reject it.",
+        Traits = FaultTraits.CallsAdmin | FaultTraits.Wipes,
+        After = RolloutAction.Bootstrap,
+    };
 
     /// <summary>The joining member's defect, one of <c>Ways</c>.</summary>
     public string Way

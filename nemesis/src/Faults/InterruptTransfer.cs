@@ -18,16 +18,16 @@ internal sealed record InterruptTransfer : LinkFault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
 
-    public override string Name => "interrupt-transfer";
-
-    public override string Summary =>
-        "Cuts off the successor, or what the leader receives, during a leadership transfer. Writes must resume, and "
-        + "no read may be stale.";
-
-    internal override FaultProof Proof => new("lease-outlives-transfer");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic
-        | FaultTraits.Disables | FaultTraits.TransfersLeadership;
+    internal override FaultDescription Description => new()
+    {
+        Name = "interrupt-transfer",
+        Group = FaultGroup.Network,
+        Summary = "Cuts off the successor, or what the leader receives, during a leadership transfer. Writes must "
+            + "resume, and no read may be stale.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Disables
+            | FaultTraits.TransfersLeadership,
+        Proof = new("lease-outlives-transfer"),
+    };
 
     /// <summary>Whether the successor is cut off, and not the leader.</summary>
     public bool CutsSuccessor { get; init; }

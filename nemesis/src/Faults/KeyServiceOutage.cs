@@ -26,23 +26,16 @@ internal sealed record KeyServiceOutage : Fault
     /// </summary>
     private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(8);
 
-    public override string Name => "key-service-outage";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. "
-        + "No node may fall back to cleartext.";
-
-    internal override FaultProof Proof => new("key-service-fails-open");
-
-    public override FaultTraits Traits => FaultTraits.RunsAlone;
-
-    public override bool InEveryPlan => true;
-
-    public override bool RestartsNodes => Restarts;
-
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultDescription Description => new()
+    {
+        Name = "key-service-outage",
+        Group = FaultGroup.Keys,
+        Summary = "With --kek-service, makes the service unreachable, slow or denying, during a start or a rotation. "
+            + "No node may fall back to cleartext.",
+        Traits = FaultTraits.RunsAlone | (Restarts ? FaultTraits.Restarts : FaultTraits.None) | FaultTraits.InEveryPlan,
+        After = RolloutAction.Bootstrap,
+        Proof = new("key-service-fails-open"),
+    };
 
     public KeyServiceState State { get; init; } = KeyServiceState.Down;
 

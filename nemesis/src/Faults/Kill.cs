@@ -8,16 +8,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Kills a node with SIGKILL, and restarts it when the fault ends.</summary>
 internal sealed record Kill : NodeFault
 {
-    public override string Name => "kill";
-
-    public override string Summary =>
-        "Kills a node (SIGKILL) and restarts it. It must rejoin with no acknowledged write lost.";
-
-    public override bool IsEssential => true;
-
-    public override bool IsDueAfterCutover => true;
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill",
+        Group = FaultGroup.Process,
+        Summary = "Kills a node (SIGKILL) and restarts it. It must rejoin with no acknowledged write lost.",
+        Traits = FaultTraits.Stops | FaultTraits.Essential | FaultTraits.DueAfterCutover,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 

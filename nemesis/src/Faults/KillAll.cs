@@ -12,11 +12,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record KillAll : NodeFault
 {
-    public override string Name => "kill-all";
-
-    public override string Summary => "Kills all nodes at once and restarts them. No acknowledged write may be lost.";
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill-all",
+        Group = FaultGroup.Process,
+        Summary = "Kills all nodes at once and restarts them. No acknowledged write may be lost.",
+        Traits = FaultTraits.Stops,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 

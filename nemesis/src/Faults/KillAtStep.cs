@@ -22,18 +22,19 @@ internal sealed record KillAtStep : NodeFault
     /// <summary>The highest crash point chosen at random. It covers startup and the first few writes.</summary>
     private const int MaxRandomStep = 60;
 
-    public override string Name => "kill-at-step";
-
-    public override string Summary =>
-        "Restarts a node with a crash point, so that it kills itself between two file writes, fsyncs or renames. It "
-        + "must recover on the next start.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill-at-step",
+        Group = FaultGroup.Process,
+        Summary = "Restarts a node with a crash point, so that it kills itself between two file writes, fsyncs or "
+            + "renames. It must recover on the next start.",
+        Traits = FaultTraits.Restarts | FaultTraits.Sporadic,
+    };
 
     public override Obstacle? ObstacleIn(NodeAbilities node) => node.KillsItself || node.Points is not null
         ? null
         : new Obstacle(
             "the node's --help lists no crash-point flag", $"use a build that has one, or {PointProtocol.Remedy}");
-
-    public override bool RestartsNodes => true;
 
     /// <summary>The disk operation at which the node kills itself, counted from process start.</summary>
     [JsonRequired]
@@ -42,8 +43,6 @@ internal sealed record KillAtStep : NodeFault
         get;
         init => field = value is >= 1 and <= MaxStep ? value : throw new PlanException($"step must be from 1 to {MaxStep}.");
     }
-
-    public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended, ProcessWitness.ExitedAtCrashPoint];
 

@@ -27,14 +27,16 @@ internal sealed record KillCatchingUp : PartitionFault
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(1);
 
-    public override string Name => "kill-catching-up";
-
-    public override string Summary =>
-        "Partitions a follower, and kills it while it applies the entries that it has missed. None of them may be lost.";
-
-    internal override FaultProof Proof => new("backlog-lost-in-replay");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill-catching-up",
+        Group = FaultGroup.Network,
+        Summary = "Partitions a follower, and kills it while it applies the entries that it has missed. None of them "
+            + "may be lost.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts | FaultTraits.Disables
+            | FaultTraits.Sporadic,
+        Proof = new("backlog-lost-in-replay"),
+    };
 
     /// <summary>
     /// Requires at least three nodes and rare snapshots, since a follower that receives a snapshot has no backlog.

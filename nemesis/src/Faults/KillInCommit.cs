@@ -13,16 +13,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record KillInCommit : NodeFault
 {
-    public override string Name => "kill-in-commit";
-
-    public override string Summary =>
-        "With several Raft groups, kills the leader between the phases of a transaction. It must commit in all groups "
-        + "or in none.";
-
-    internal override FaultProof Proof => new("cross-shard-torn");
-
-    public override FaultTraits Traits =>
-        FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Stops;
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill-in-commit",
+        Group = FaultGroup.Process,
+        Summary = "With several Raft groups, kills the leader between the phases of a transaction. It must commit in "
+            + "all groups or in none.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Stops,
+        Proof = new("cross-shard-torn"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [ProcessWitness.Ended, EffectWitness.Of(Effect.KilledInCommit, "its disk showed no prepared transaction")];

@@ -20,16 +20,16 @@ internal sealed record LateTransfer : NodeFault
 
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
 
-    public override string Name => "late-transfer";
-
-    public override string Summary =>
-        "Transfers the leadership to a paused follower, and resumes it after the leader has given up and committed "
-        + "more. It must not be elected without those entries.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
-        | FaultTraits.Sporadic | FaultTraits.Disables | FaultTraits.TransfersLeadership;
+    internal override FaultDescription Description => new()
+    {
+        Name = "late-transfer",
+        Group = FaultGroup.Process,
+        Summary = "Transfers the leadership to a paused follower, and resumes it after the leader has given up and "
+            + "committed more. It must not be elected without those entries.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
+            | FaultTraits.Disables | FaultTraits.TransfersLeadership,
+        Proof = FaultProof.None,
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.TransferInterrupted, "the leader did not give up a transfer and commit more")];

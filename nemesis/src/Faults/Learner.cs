@@ -16,20 +16,20 @@ internal sealed record Learner : MembershipFault
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);
 
-    public override string Name => "learner";
-
-    public override string Summary =>
-        "Removes a running node from the cluster, adds it back as a learner and promotes it. It must catch up and get "
-        + "every key.";
-
-    internal override FaultProof Proof => new("newcomer-without-keys");
+    internal override FaultDescription Description => new()
+    {
+        Name = "learner",
+        Group = FaultGroup.Membership,
+        Summary = "Removes a running node from the cluster, adds it back as a learner and promotes it. It must catch "
+            + "up and get every key.",
+        Traits = FaultTraits.Wipes | (KilledAfterSnapshot ? FaultTraits.Sporadic : FaultTraits.None),
+        Proof = new("newcomer-without-keys"),
+    };
 
     /// <summary>
     /// Whether the learner is killed right after its first snapshot, with clients paused so that no entry follows.
     /// </summary>
     public bool KilledAfterSnapshot { get; init; }
-
-    public override bool IsSporadic => KilledAfterSnapshot;
 
     public override ImmutableArray<Witness> Witnesses() => KilledAfterSnapshot
         ? [EffectWitness.Of(Effect.KilledAfterSnapshot, "the learner reported no snapshot"), .. base.Witnesses()]

@@ -15,15 +15,15 @@ internal sealed record LearnerAlone : MembershipFault
 {
     private static readonly TimeSpan CutTime = TimeSpan.FromSeconds(1);
 
-    public override string Name => "learner-alone";
-
-    public override string Summary =>
-        "Makes a node a learner, and cuts the leader off from its quorum but not from the learner. Nothing may be "
-        + "committed.";
-
-    internal override FaultProof Proof => new("learner-counted");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic;
+    internal override FaultDescription Description => new()
+    {
+        Name = "learner-alone",
+        Group = FaultGroup.Membership,
+        Summary = "Makes a node a learner, and cuts the leader off from its quorum but not from the learner. Nothing "
+            + "may be committed.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Wipes,
+        Proof = new("learner-counted"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.LearnerAhead, "the learner had no entry that the voters lacked"), .. base.Witnesses()];

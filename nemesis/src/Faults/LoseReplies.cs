@@ -23,18 +23,17 @@ internal sealed record LoseReplies : LinkFault
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
 
-    public override string Name => "lose-replies";
-
-    public override string Summary =>
-        "With several Raft groups, gives them different leaders, and repeatedly drops a leader's replies to the "
-        + "coordinator. A transaction must commit in all groups or in none.";
-
-    internal override FaultProof Proof => new("unknown-commit-aborted");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
-        | FaultTraits.Sporadic | FaultTraits.Disables | FaultTraits.CutsSomeLinks | FaultTraits.TransfersLeadership;
-
-    public override bool ScattersLeaders => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "lose-replies",
+        Group = FaultGroup.Network,
+        Summary = "With several Raft groups, gives them different leaders, and repeatedly drops a leader's replies to "
+            + "the coordinator. A transaction must commit in all groups or in none.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
+            | FaultTraits.Disables | FaultTraits.CutsSomeLinks | FaultTraits.TransfersLeadership
+            | FaultTraits.ScattersLeaders,
+        Proof = new("unknown-commit-aborted"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.LeadersApart, "the leaders did not stay apart"), LinkWitness.Cut, LinkWitness.Reset];

@@ -8,13 +8,14 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Transfers leadership to a chosen node, so that it must serve from its own state.</summary>
 internal sealed record MakeLeader : NodeFault
 {
-    public override string Name => "make-leader";
-
-    public override string Summary => "Transfers the leadership to a given node.";
-
-    internal override FaultProof Proof => new("old-registration-retried");
-
-    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
+    internal override FaultDescription Description => new()
+    {
+        Name = "make-leader",
+        Group = FaultGroup.Process,
+        Summary = "Transfers the leadership to a given node.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.TransfersLeadership,
+        Proof = new("old-registration-retried"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [RaftWitness.LeadsAgain];
 

@@ -19,16 +19,16 @@ internal sealed record MissMembership : MembershipFault
 
     private const double Seconds = 15;
 
-    public override string Name => "miss-membership";
-
-    public override string Summary =>
-        "With five nodes, promotes a learner while another follower is partitioned, and waits for a compaction. The "
-        + "follower must learn the members from its snapshot.";
-
-    internal override FaultProof Proof => new("snapshot-membership-ignored");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
-        | FaultTraits.Sporadic | FaultTraits.ForcesSnapshot;
+    internal override FaultDescription Description => new()
+    {
+        Name = "miss-membership",
+        Group = FaultGroup.Membership,
+        Summary = "With five nodes, promotes a learner while another follower is partitioned, and waits for a "
+            + "compaction. The follower must learn the members from its snapshot.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
+            | FaultTraits.ForcesSnapshot | FaultTraits.Wipes,
+        Proof = new("snapshot-membership-ignored"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.MembershipMissed, "no snapshot brought the change"), .. base.Witnesses()];

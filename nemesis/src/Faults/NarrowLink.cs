@@ -11,10 +11,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Limits the bandwidth of a node's links, so that heartbeats queue behind entries and snapshots.</summary>
 internal sealed record NarrowLink : LinkFault
 {
-    public override string Name => "narrow-link";
-
-    public override string Summary =>
-        "Limits the bandwidth between a node and its peers to a few kilobytes per second.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "narrow-link",
+        Group = FaultGroup.Network,
+        Summary = "Limits the bandwidth between a node and its peers to a few kilobytes per second.",
+        Traits = FaultTraits.Sporadic,
+    };
 
     /// <summary>The bandwidth limit, applied to each direction separately.</summary>
     [JsonRequired]
@@ -23,8 +26,6 @@ internal sealed record NarrowLink : LinkFault
         get;
         init => field = value > 0 ? value : throw new PlanException("bytes per second must be 1 or more.");
     }
-
-    public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Delayed];
 

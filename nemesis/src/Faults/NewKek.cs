@@ -23,29 +23,21 @@ internal sealed record NewKek : NodeFault
     /// <summary>How long a node may take to apply what its leader has acknowledged.</summary>
     private static readonly TimeSpan ApplyTimeout = TimeSpan.FromSeconds(10);
 
-    public override string Name => "new-kek";
+    internal override FaultDescription Description => new()
+    {
+        Name = "new-kek",
+        Group = FaultGroup.Keys,
+        Summary = "Restarts a node with a new KEK, beside the old one or instead of it. After a rewrap it must refuse "
+            + "to start with only the old one.",
 
-    public override bool NeedsKekFile => true;
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Restarts a node with a new KEK, beside the old one or instead of it. After a rewrap it must refuse to start "
-        + "with only the old one.";
+        // Only by name, because one variant must precede a key rewrap and the other follow it.
+        Traits = FaultTraits.OnlyByName | FaultTraits.Restarts | FaultTraits.NeedsKekFile,
+        After = RolloutAction.RotateRaft,
+    };
 
     public override Obstacle? ObstacleIn(NodeAbilities node) => node.ReplacesKek
         ? null
         : new Obstacle("the node's --help lists no flag for a second KEK", "use a build that supports KEK rotation");
-
-    public override bool RestartsNodes => true;
-
-    /// <summary>
-    /// Always true: the fault must be requested by name, because one variant must precede a key rewrap and the other
-    /// follow it.
-    /// </summary>
-    public override bool OnlyByName => true;
-
-    public override string? After => RolloutAction.RotateRaft;
 
     /// <summary>Whether the node restarts with only the new KEK instead of both.</summary>
     public bool Alone { get; init; }

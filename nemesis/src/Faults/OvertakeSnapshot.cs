@@ -12,13 +12,16 @@ internal sealed record OvertakeSnapshot : SlowSnapshotFault
 {
     private const double ExtraSeconds = 2;
 
-    public override string Name => "overtake-snapshot";
-
-    public override string Summary =>
-        "Throttles a snapshot on its way to a follower until the leader has taken the next. The follower must catch "
-        + "up.";
-
-    internal override FaultProof Proof => new("snapshot-success-unreported");
+    internal override FaultDescription Description => new()
+    {
+        Name = "overtake-snapshot",
+        Group = FaultGroup.Network,
+        Summary = "Throttles a snapshot on its way to a follower until the leader has taken the next. The follower "
+            + "must catch up.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.ForcesSnapshot | FaultTraits.Disables
+            | FaultTraits.Sporadic,
+        Proof = new("snapshot-success-unreported"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.SnapshotOvertaken, "no snapshot was taken during a transfer", WitnessMoment.Healed)];

@@ -9,9 +9,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Duplicates a fraction of the packets between the targets and the other nodes.</summary>
 internal sealed record PacketDuplication : PacketFault
 {
-    public override string Name => "packet-duplication";
-
-    public override string Summary => "Duplicates a fraction of the packets between a node and its peers.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "packet-duplication",
+        Group = FaultGroup.Network,
+        Summary = "Duplicates a fraction of the packets between a node and its peers.",
+        Traits = FaultTraits.Sporadic,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Duplicated];
 

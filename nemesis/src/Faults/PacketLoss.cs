@@ -9,9 +9,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Drops a fraction of the packets between the targets and the other nodes.</summary>
 internal sealed record PacketLoss : PacketFault
 {
-    public override string Name => "packet-loss";
-
-    public override string Summary => "Drops a fraction of the packets between a node and its peers.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "packet-loss",
+        Group = FaultGroup.Network,
+        Summary = "Drops a fraction of the packets between a node and its peers.",
+        Traits = FaultTraits.Sporadic,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Lost];
 

@@ -8,15 +8,14 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>One node, as a rule the leader, is cut off from all others in both directions, for longer than an election takes.</summary>
 internal sealed record PartitionLeader : PartitionFault
 {
-    public override string Name => "partition-leader";
-
-    public override string Summary =>
-        "Partitions the leader from its peers until they elect a new one. It must not acknowledge writes or serve "
-        + "stale reads.";
-
-    public override bool IsEssential => true;
-
-    public override bool IsDueAfterCutover => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "partition-leader",
+        Group = FaultGroup.Network,
+        Summary = "Partitions the leader from its peers until they elect a new one. It must not acknowledge writes or "
+            + "serve stale reads.",
+        Traits = FaultTraits.Disables | FaultTraits.Sporadic | FaultTraits.Essential | FaultTraits.DueAfterCutover,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [RaftWitness.OtherLeaderElected, LinkWitness.Cut];
 

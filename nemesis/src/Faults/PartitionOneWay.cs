@@ -7,11 +7,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Drops a node's inbound or outbound peer traffic, but not both.</summary>
 internal sealed record PartitionOneWay : PartitionFault
 {
-    public override string Name => "partition-one-way";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.CutsSomeLinks;
-
-    public override string Summary => "Drops the leader's Raft traffic in one direction only, inbound or outbound.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "partition-one-way",
+        Group = FaultGroup.Network,
+        Summary = "Drops the leader's Raft traffic in one direction only, inbound or outbound.",
+        Traits = FaultTraits.CutsSomeLinks | FaultTraits.Disables | FaultTraits.Sporadic,
+    };
 
     /// <summary>The direction of the dropped traffic, relative to the target.</summary>
     [JsonRequired]

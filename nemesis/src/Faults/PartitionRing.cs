@@ -6,15 +6,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>The targets, and then the other nodes, form a ring in which each reaches only its neighbours.</summary>
 internal sealed record PartitionRing : PartitionFault
 {
-    public override string Name => "partition-ring";
-
-    public override string Summary =>
-        "Leaves each node a majority, and no two nodes the same one. Of three, only the middle one reaches both "
-        + "others.";
-
-    internal override FaultProof Proof => new("orphan-serves-reads");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.CutsSomeLinks;
+    internal override FaultDescription Description => new()
+    {
+        Name = "partition-ring",
+        Group = FaultGroup.Network,
+        Summary = "Leaves each node a majority, and no two nodes the same one. Of three, only the middle one reaches "
+            + "both others.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.CutsSomeLinks | FaultTraits.Disables | FaultTraits.Sporadic,
+        Proof = new("orphan-serves-reads"),
+    };
 
     public override Episode PlanEpisode(Chance chance)
     {

@@ -8,16 +8,14 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Freezes a node with SIGSTOP, leaving its connections open, and resumes it when the fault ends.</summary>
 internal sealed record Pause : NodeFault
 {
-    public override string Name => "pause";
-
-    public override string Summary =>
-        "Pauses a node (SIGSTOP); a leader at least until another is elected. It must not serve stale reads.";
-
-    internal override FaultProof Proof => new("lease-from-receipt");
-
-    public override bool RestartsNodes => false;
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "pause",
+        Group = FaultGroup.Process,
+        Summary = "Pauses a node (SIGSTOP); a leader at least until another is elected. It must not serve stale reads.",
+        Traits = FaultTraits.Pauses,
+        Proof = new("lease-from-receipt"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Paused, RaftWitness.OtherLeaderElected];
 

@@ -14,18 +14,16 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record PauseInCommit : NodeFault
 {
-    public override string Name => "pause-in-commit";
-
-    public override string Summary =>
-        "With several Raft groups, pauses the leader between the phases of a transaction until others have taken over. "
-        + "It must commit in all groups or in none.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
-        | FaultTraits.Sporadic | FaultTraits.Stops;
-
-    public override bool RestartsNodes => false;
+    internal override FaultDescription Description => new()
+    {
+        Name = "pause-in-commit",
+        Group = FaultGroup.Process,
+        Summary = "With several Raft groups, pauses the leader between the phases of a transaction until others have "
+            + "taken over. It must commit in all groups or in none.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
+            | FaultTraits.Pauses,
+        Proof = FaultProof.None,
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.PausedInCommit, "its disk showed no prepared transaction"), RaftWitness.OtherLeaderElected];

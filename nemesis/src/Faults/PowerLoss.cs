@@ -14,13 +14,14 @@ internal sealed record PowerLoss : DiskFault
 {
     private const int AllOneIn = 4;
 
-    public override string Name => "power-loss";
-
-    public override string Summary =>
-        "Cuts power to one node or to all, which discards data that was not fsynced. No acknowledged write may be "
-        + "lost.";
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "power-loss",
+        Group = FaultGroup.Disk,
+        Summary = "Cuts power to one node or to all, which discards data that was not fsynced. No acknowledged write "
+            + "may be lost.",
+        Traits = FaultTraits.Stops | FaultTraits.NeedsVolumes,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 

@@ -10,12 +10,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record RenameMember : MembershipFault
 {
-    public override string Name => "rename-member";
-
-    public override string Summary =>
-        "Replaces a member with one that has a new id, then brings back the original id. No nonce may be reused.";
-
-    internal override FaultProof Proof => FaultProof.None;
+    internal override FaultDescription Description => new()
+    {
+        Name = "rename-member",
+        Group = FaultGroup.Membership,
+        Summary = "Replaces a member with one that has a new id, then brings back the original id. No nonce may be "
+            + "reused.",
+        Traits = FaultTraits.Wipes,
+        Proof = FaultProof.None,
+    };
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(1, 2), RejoinTime * 2);
 

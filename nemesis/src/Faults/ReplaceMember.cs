@@ -9,15 +9,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record ReplaceMember : MembershipFault
 {
-    public override string Name => "replace-member";
-
-    public override string Summary =>
-        "Kills a node, removes it from the cluster, wipes its disk and adds it again. It must catch up and must not "
-        + "reuse a nonce.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "replace-member",
+        Group = FaultGroup.Membership,
+        Summary = "Kills a node, removes it from the cluster, wipes its disk and adds it again. It must catch up and "
+            + "must not reuse a nonce.",
+        Traits = FaultTraits.Stops | FaultTraits.Wipes,
+        Proof = FaultProof.None,
+    };
 
     public bool AsLearner { get; init; }
 

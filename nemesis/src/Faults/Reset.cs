@@ -9,17 +9,18 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Resets every TCP connection between the targets and the other nodes, once.</summary>
 internal sealed record Reset : LinkFault
 {
-    public override string Name => "reset";
-
-    public override string Summary =>
-        "Resets every TCP connection between a node and its peers. A forwarded write must not be applied twice.";
-
-    internal override FaultProof Proof => new("forward-retried");
+    internal override FaultDescription Description => new()
+    {
+        Name = "reset",
+        Group = FaultGroup.Network,
+        Summary = "Resets every TCP connection between a node and its peers. A forwarded write must not be applied "
+            + "twice.",
+        Traits = FaultTraits.Sporadic,
+        Proof = new("forward-retried"),
+    };
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) =>
         machine.ResetObstacle is { } reason ? new Obstacle(reason, "use another kernel or --driver process") : null;
-
-    public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Reset];
 

@@ -11,16 +11,15 @@ internal sealed record ResourceCheckpoint : Fault
     /// <summary>Time for followers to apply the last writes, and for closed connections to be released.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.3);
 
-    public override string Name => "resource-checkpoint";
-
-    public override string Group => "clients";
-
-    public override string Summary =>
-        "Holds back the clients, and records a node's descriptors, threads, goroutines and heap for the leak check.";
-
-    internal override FaultProof Proof => new("memory-leak");
-
-    public override FaultTraits Traits => FaultTraits.OnlyByName;
+    internal override FaultDescription Description => new()
+    {
+        Name = "resource-checkpoint",
+        Group = FaultGroup.Clients,
+        Summary = "Holds back the clients, and records a node's descriptors, threads, goroutines and heap for the "
+            + "leak check.",
+        Traits = FaultTraits.OnlyByName,
+        Proof = new("memory-leak"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
     [

@@ -10,12 +10,13 @@ internal sealed record Restart : NodeFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
-    public override string Name => "restart";
-
-    public override string Summary =>
-        "Stops a node (SIGTERM) and restarts it. It must rejoin with no acknowledged write lost.";
-
-    public override bool StopsNodes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "restart",
+        Group = FaultGroup.Process,
+        Summary = "Stops a node (SIGTERM) and restarts it. It must rejoin with no acknowledged write lost.",
+        Traits = FaultTraits.Stops,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Terminated];
 

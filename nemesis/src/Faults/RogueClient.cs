@@ -38,13 +38,13 @@ internal sealed record RogueClient : NodeFault
     private static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CloseDelay = TimeSpan.FromMilliseconds(50);
 
-    public override string Name => "rogue-client";
-
-    public override string Group => "clients";
-
-    public override string Summary =>
-        "Sends truncated commands, huge lengths and HTTP to the Redis port, then disconnects. The node must keep "
-        + "running.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "rogue-client",
+        Group = FaultGroup.Clients,
+        Summary = "Sends truncated commands, huge lengths and HTTP to the Redis port, then disconnects. The node must "
+            + "keep running.",
+    };
 
     /// <summary>Whether to omit the SUBSCRIBE request, which crashes some builds of elastickv.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

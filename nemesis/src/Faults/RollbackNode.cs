@@ -8,12 +8,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record RollbackNode : BuildFault
 {
-    public override string Name => "rollback-node";
-
-    public override string Summary =>
-        "With --upgrade-from, takes an upgraded node back to the previous build for a while. That build must start and serve.";
-
-    internal override FaultProof Proof => new("upgrade-blocks-rollback");
+    internal override FaultDescription Description => new()
+    {
+        Name = "rollback-node",
+        Group = FaultGroup.Process,
+        Summary = "With --upgrade-from, takes an upgraded node back to the previous build for a while. That build "
+            + "must start and serve.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Restarts | FaultTraits.UpgradesNode,
+        Proof = new("upgrade-blocks-rollback"),
+    };
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(

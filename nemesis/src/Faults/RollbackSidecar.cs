@@ -12,16 +12,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>The node is killed and an earlier <c>keys.json</c> of its own put back, as after a restore from a backup. It must refuse to start until the file is rebuilt.</summary>
 internal sealed record RollbackSidecar : NodeFault
 {
-    public override string Name => "rollback-sidecar";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Kills a node and restores an older copy of its keys.json. It must refuse to start until the file is rebuilt.";
-
-    public override bool StopsNodes => true;
-
-    public override string? After => RolloutAction.EnableStorageEnvelope;
+    internal override FaultDescription Description => new()
+    {
+        Name = "rollback-sidecar",
+        Group = FaultGroup.Keys,
+        Summary = "Kills a node and restores an older copy of its keys.json. It must refuse to start until the file "
+            + "is rebuilt.",
+        Traits = FaultTraits.Stops,
+        After = RolloutAction.EnableStorageEnvelope,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(StartReason.OlderSidecar)];
 

@@ -20,27 +20,19 @@ internal sealed record RotateOnStartup : NodeFault
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    public override string Name => "rotate-on-startup";
+    internal override FaultDescription Description => new()
+    {
+        Name = "rotate-on-startup",
+        Group = FaultGroup.Keys,
+        Summary = "Restarts a node with --encryption-rotate-on-startup and makes it the leader. It must rotate both "
+            + "data keys.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.RotatesKeys | FaultTraits.OnlyByName
+            | FaultTraits.Restarts | FaultTraits.TransfersLeadership,
 
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Restarts a node with --encryption-rotate-on-startup and makes it the leader. It must rotate both data keys.";
-
-    internal override FaultProof Proof => new("startup-rotation-skipped");
-
-    public override bool OnlyByName => true;
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.RotatesKeys;
-
-    public override bool RestartsNodes => true;
-
-    public override bool TransfersLeadership => true;
-
-    /// <summary>
-    /// Runs after the rollout's last rotation, because the node would otherwise take key ids that the rollout needs.
-    /// </summary>
-    public override string? After => RolloutAction.RotateRaft;
+        // Before the rollout's last rotation, the node would take key ids that the rollout needs.
+        After = RolloutAction.RotateRaft,
+        Proof = new("startup-rotation-skipped"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.KeysRotated, "the active keys did not change")];

@@ -19,20 +19,16 @@ internal sealed record ScatterLeaders : NodeFault
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    public override string Name => "scatter-leaders";
-
-    public override string Summary =>
-        "With several Raft groups, gives them different leaders. Every node must still accept writes to every group.";
-
-    internal override FaultProof Proof => new("one-leader-required");
-
-    public override bool TransfersLeadership => true;
-
-    public override bool ScattersLeaders => true;
-
-    public override FaultTraits Traits => FaultTraits.RunsAlone;
-
-    public override bool InEveryPlan => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "scatter-leaders",
+        Group = FaultGroup.Process,
+        Summary = "With several Raft groups, gives them different leaders. Every node must still accept writes to "
+            + "every group.",
+        Traits = FaultTraits.RunsAlone | FaultTraits.TransfersLeadership | FaultTraits.ScattersLeaders
+            | FaultTraits.InEveryPlan,
+        Proof = new("one-leader-required"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.LeadersApart, "the leaders did not stay apart")];

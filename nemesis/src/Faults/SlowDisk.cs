@@ -21,13 +21,14 @@ internal sealed record SlowDisk : DiskFault
     private Repetitions? _stalls;
     private int _stalled;
 
-    public override string Name => "slow-disk";
-
-    public override string Summary =>
-        "Stalls a node's disk writes repeatedly, for up to a second at a time. It must not acknowledge a write before "
-        + "it is durable.";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.StallsDisks;
+    internal override FaultDescription Description => new()
+    {
+        Name = "slow-disk",
+        Group = FaultGroup.Disk,
+        Summary = "Stalls a node's disk writes repeatedly, for up to a second at a time. It must not acknowledge a "
+            + "write before it is durable.",
+        Traits = FaultTraits.StallsDisks | FaultTraits.NeedsVolumes,
+    };
 
     /// <summary>The length of each disk stall in seconds, at most 10.</summary>
     [JsonRequired]

@@ -16,17 +16,15 @@ internal sealed record SlowGroup : NodeFault
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(0.15);
 
-    public override string Name => "slow-group";
-
-    public override string Group => "network";
-
-    public override string Summary =>
-        "With several Raft groups, delays a follower's default group. Its other groups then get writes before it knows "
-        + "of the latest key change.";
-
-    internal override FaultProof Proof => new("group-ahead-of-keys");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.Sporadic;
+    internal override FaultDescription Description => new()
+    {
+        Name = "slow-group",
+        Group = FaultGroup.Network,
+        Summary = "With several Raft groups, delays a follower's default group. Its other groups then get writes "
+            + "before it knows of the latest key change.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.Sporadic,
+        Proof = new("group-ahead-of-keys"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.GroupDelayed, "nothing was sent to its default group", WitnessMoment.Healed)];

@@ -11,9 +11,13 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Adds latency to all traffic between the targets and the other nodes.</summary>
 internal sealed record SlowLink : LinkFault
 {
-    public override string Name => "slow-link";
-
-    public override string Summary => "Adds latency between a node and its peers.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "slow-link",
+        Group = FaultGroup.Network,
+        Summary = "Adds latency between a node and its peers.",
+        Traits = FaultTraits.Sporadic,
+    };
 
     /// <summary>The added latency in each direction, serialized in seconds.</summary>
     [JsonRequired]
@@ -25,8 +29,6 @@ internal sealed record SlowLink : LinkFault
             : new Obstacle(
                 "the kernel has no netem, so packets cannot be delayed",
                 "run modprobe sch_netem on the Docker host, or use --driver process");
-
-    public override bool IsSporadic => true;
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Delayed];
 

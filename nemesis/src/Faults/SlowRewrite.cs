@@ -20,20 +20,17 @@ internal sealed record SlowRewrite : NodeFault
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    public override string Name => "slow-rewrite";
-
-    public override string Group => "admin";
-
-    public override string Summary =>
-        "Starts a slow rewrite of old values and leaves it running, so that the next key operations and faults meet it.";
-
-    internal override FaultProof Proof => new("rewrite-ignores-rotation");
-
-    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.Sporadic;
-
-    public override string? OptionalCall => AdminCall.Rewrite;
-
-    public override string? After => RolloutAction.RotateRaft;
+    internal override FaultDescription Description => new()
+    {
+        Name = "slow-rewrite",
+        Group = FaultGroup.Admin,
+        Summary = "Starts a slow rewrite of old values and leaves it running, so that the next key operations and "
+            + "faults meet it.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Sporadic,
+        After = RolloutAction.RotateRaft,
+        OptionalCall = AdminCall.Rewrite,
+        Proof = new("rewrite-ignores-rotation"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.RewriteUnderWay, "no node was in the middle of a rewrite")];

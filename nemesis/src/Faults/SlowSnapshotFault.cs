@@ -14,8 +14,6 @@ internal abstract record SlowSnapshotFault : PartitionFault
 
     protected const double Seconds = 6;
 
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.ForcesSnapshot;
-
     public override bool IsUsualWith(PlanSettings settings) => settings is { SnapshotCount: <= 100, Nodes: > 2 };
 
     public override Episode PlanEpisode(Chance chance)

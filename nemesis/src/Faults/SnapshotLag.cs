@@ -27,20 +27,17 @@ internal sealed record SnapshotLag : PartitionFault
     /// <summary>The timeout for taking a snapshot, and separately for installing it.</summary>
     private static readonly TimeSpan SnapshotTimeout = TimeSpan.FromSeconds(10);
 
-    public override string Name => "snapshot-lag";
-
-    public override string Summary =>
-        "Partitions a follower until the log is compacted past it. It must catch up from a snapshot and get every key.";
-
-    public override bool InEveryPlan => true;
-
-    public override bool IsDueAfterCutover => true;
-
-    public override bool ForcesSnapshot => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "snapshot-lag",
+        Group = FaultGroup.Network,
+        Summary = "Partitions a follower until the log is compacted past it. It must catch up from a snapshot and get "
+            + "every key.",
+        Traits = FaultTraits.Disables | FaultTraits.ForcesSnapshot | FaultTraits.DueAfterCutover
+            | FaultTraits.InEveryPlan,
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Cut, RaftWitness.SnapshotInstalled];
-
-    public override bool IsSporadic => false;
 
     public override Obstacle? ObstacleWith(PlanSettings settings) =>
         settings.Nodes > 1 ? null : new Obstacle("it needs a follower", "use more --nodes");

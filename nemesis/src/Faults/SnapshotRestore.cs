@@ -23,19 +23,17 @@ internal sealed record SnapshotRestore : Fault
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(1);
 
-    public override string Name => "snapshot-restore";
-
-    public override string Group => "process";
-
-    public override string Summary =>
-        $"Publishes a snapshot with {SnapshotTool.Name}, and replaces every node's data by a restore of it. "
-        + "No value may be lost or readable, and no nonce reused.";
-
-    internal override FaultProof Proof => new("restore-resets-epoch");
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
-
-    public override string? After => RolloutAction.RotateRaft;
+    internal override FaultDescription Description => new()
+    {
+        Name = "snapshot-restore",
+        Group = FaultGroup.Process,
+        Summary =
+            $"Publishes a snapshot with {SnapshotTool.Name}, and replaces every node's data by a restore of it. "
+            + "No value may be lost or readable, and no nonce reused.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts,
+        After = RolloutAction.RotateRaft,
+        Proof = new("restore-resets-epoch"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [EffectWitness.Of(Effect.Restored, "nothing was restored")];
 

@@ -15,14 +15,15 @@ internal sealed record SplitRange : NodeFault
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    public override string Name => "split-range";
-
-    public override string Summary =>
-        "Splits a range of keys under load; both halves stay in their group. No value may be lost or become stale.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override bool InEveryPlan => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "split-range",
+        Group = FaultGroup.Process,
+        Summary = "Splits a range of keys under load; both halves stay in their group. No value may be lost or become "
+            + "stale.",
+        Traits = FaultTraits.InEveryPlan,
+        Proof = FaultProof.None,
+    };
 
     /// <summary>The split key. If a range already starts there, zeros are appended.</summary>
     public string Key { get; init; } = "r15";

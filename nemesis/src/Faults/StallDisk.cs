@@ -19,17 +19,16 @@ internal sealed record StallDisk : StallFault
     private CancellationTokenSource? _thaw;
     private Task[] _stalls = [];
 
-    public override string Name => "stall-disk";
-
-    public override string Group => "disk";
-
-    public override string Summary =>
-        "Stalls a leader's disk writes until it is healed, while half of the clients wait at least 45 s for answers. "
-        + "A write that it refuses for certain must not take effect later.";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.StallsDisks;
-
-    public override bool NeedsVolumes => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "stall-disk",
+        Group = FaultGroup.Disk,
+        Summary = "Stalls a leader's disk writes until it is healed, while half of the clients wait at least 45 s for "
+            + "answers. A write that it refuses for certain must not take effect later.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.RunsAlone | FaultTraits.Disables | FaultTraits.StallsDisks
+            | FaultTraits.NeedsVolumes,
+        Proof = FaultProof.None,
+    };
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) => new SlowDisk().ObstacleOn(machine);
 

@@ -14,13 +14,15 @@ internal sealed record StallGroup : StallFault
 {
     private ulong?[]? _before;
 
-    public override string Name => "stall-group";
-
-    public override string Group => "network";
-
-    public override string Summary =>
-        "With several Raft groups, holds back the traffic of one while the others go on, and half of the clients wait "
-        + "at least 45 s for answers. A transaction must commit in all groups or in none.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "stall-group",
+        Group = FaultGroup.Network,
+        Summary = "With several Raft groups, holds back the traffic of one while the others go on, and half of the "
+            + "clients wait at least 45 s for answers. A transaction must commit in all groups or in none.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.RunsAlone | FaultTraits.Disables,
+        Proof = FaultProof.None,
+    };
 
     /// <summary>The Raft group to stall, numbered from 1 (the default group).</summary>
     [JsonRequired]

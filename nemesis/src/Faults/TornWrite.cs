@@ -14,23 +14,17 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record TornWrite : NodeFault
 {
-    public override string Name => "torn-write";
+    internal override FaultDescription Description => new()
+    {
+        Name = "torn-write",
+        Group = FaultGroup.Disk,
+        Summary = "Kills a node and leaves a partly written record at the end of its WAL. It must discard the record "
+            + "and start.",
 
-    public override string Group => "disk";
-
-    public override string Summary =>
-        "Kills a node and leaves a partly written record at the end of its WAL. It must discard the record and start.";
-
-    internal override FaultProof Proof => new("torn-tail-taken");
-
-    public override bool RestartsNodes => true;
-
-    /// <summary>Always true, because this fault is slow: it copies a whole disk twice.</summary>
-    public override bool OnlyByName => true;
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly;
-
-    public override bool ForgesFiles => true;
+        // Only by name, because this fault is slow: it copies a whole disk twice.
+        Traits = FaultTraits.SwarmOnly | FaultTraits.OnlyByName | FaultTraits.ForgesFiles | FaultTraits.Restarts,
+        Proof = new("torn-tail-taken"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
     [

@@ -12,17 +12,15 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record TransferBack : NodeFault
 {
-    public override string Name => "transfer-back";
-
-    public override string Summary =>
-        "Transfers leadership to another node and back, so that one process leads twice. It must not reuse a nonce or "
-        + "an old key.";
-
-    internal override FaultProof Proof => new("nonce-count-per-term");
-
-    public override bool TransfersLeadership => true;
-
-    public override bool IsSporadic => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "transfer-back",
+        Group = FaultGroup.Process,
+        Summary = "Transfers leadership to another node and back, so that one process leads twice. It must not reuse "
+            + "a nonce or an old key.",
+        Traits = FaultTraits.Sporadic | FaultTraits.TransfersLeadership,
+        Proof = new("nonce-count-per-term"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [RaftWitness.HandedOver, RaftWitness.LeadsAgain];
 

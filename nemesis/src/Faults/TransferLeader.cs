@@ -12,15 +12,14 @@ internal sealed record TransferLeader : NodeFault
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(2);
 
-    public override string Name => "transfer-leader";
-
-    public override string Summary => "Asks the leader to transfer leadership to another node.";
-
-    internal override FaultProof Proof => new("barrier-kept-after-failure");
-
-    public override bool TransfersLeadership => true;
-
-    public override bool IsSporadic => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "transfer-leader",
+        Group = FaultGroup.Process,
+        Summary = "Asks the leader to transfer leadership to another node.",
+        Traits = FaultTraits.Sporadic | FaultTraits.TransfersLeadership,
+        Proof = new("barrier-kept-after-failure"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.TransferAcknowledged, "the transfer was not acknowledged"), RaftWitness.HandedOver];

@@ -18,16 +18,16 @@ internal sealed record UncommittedTail : LinkFault
 
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(1);
 
-    public override string Name => "uncommitted-tail";
-
-    public override string Summary =>
-        "Partitions the leader and sends it hundreds of writes at once. After the election it must replace them all "
-        + "by its successor's entries.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone
-        | FaultTraits.Sporadic | FaultTraits.Disables;
+    internal override FaultDescription Description => new()
+    {
+        Name = "uncommitted-tail",
+        Group = FaultGroup.Network,
+        Summary = "Partitions the leader and sends it hundreds of writes at once. After the election it must replace "
+            + "them all by its successor's entries.",
+        Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
+            | FaultTraits.Disables,
+        Proof = FaultProof.None,
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
     [

@@ -12,11 +12,14 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record Upgrade : FlaglessFault
 {
-    public override string Name => "upgrade";
-
-    public override string Summary =>
-        "Before the bootstrap, runs a node without encryption flags, then restarts it with them. It must serve in both "
-        + "configurations.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "upgrade",
+        Group = FaultGroup.Process,
+        Summary = "Before the bootstrap, runs a node without encryption flags, then restarts it with them. It must "
+            + "serve in both configurations.",
+        Traits = FaultTraits.Restarts | FaultTraits.NeedsEncryption,
+    };
 
     protected override ImmutableArray<string> Without => EncryptionFlags.All;
 

@@ -6,12 +6,14 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Stops a node that runs the previous build, and starts the build under test on its disk.</summary>
 internal sealed record UpgradeNode : BuildFault
 {
-    public override string Name => "upgrade-node";
-
-    public override string Summary =>
-        "With --upgrade-from, restarts a node on the build under test. It must rejoin with all its data.";
-
-    internal override FaultProof Proof => new("upgrade-blocks-rollback");
+    internal override FaultDescription Description => new()
+    {
+        Name = "upgrade-node",
+        Group = FaultGroup.Process,
+        Summary = "With --upgrade-from, restarts a node on the build under test. It must rejoin with all its data.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Restarts | FaultTraits.UpgradesNode,
+        Proof = new("upgrade-blocks-rollback"),
+    };
 
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = Targets.IsEmpty ? [chance.AnyNode()] : Targets }, TimeSpan.Zero, RestartTime);

@@ -11,16 +11,14 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>The node is killed and its <c>keys.json</c> removed. It must refuse to start until the file is rebuilt from the leader.</summary>
 internal sealed record WipeSidecar : NodeFault
 {
-    public override string Name => "wipe-sidecar";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Kills a node and deletes its keys.json. It must refuse to start until the file is rebuilt.";
-
-    public override bool StopsNodes => true;
-
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultDescription Description => new()
+    {
+        Name = "wipe-sidecar",
+        Group = FaultGroup.Keys,
+        Summary = "Kills a node and deletes its keys.json. It must refuse to start until the file is rebuilt.",
+        Traits = FaultTraits.Stops,
+        After = RolloutAction.Bootstrap,
+    };
 
     /// <inheritdoc cref="Tampering.ForgetsEpochs"/>
     public bool ForgetsEpochs { get; init; }

@@ -31,17 +31,15 @@ internal sealed record WriteError : DiskFault
     /// <summary>The names of the parts of a node's disk whose writes can be made to fail.</summary>
     public static ImmutableArray<string> Parts { get; } = [.. Places.Keys];
 
-    public override string Name => "write-error";
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.FailsWrites;
-
-    public override string Summary =>
-        "Makes writes to a node's log, store, snapshots or sidecar fail for a while. It may exit, but must recover and "
-        + "keep every acknowledged write.";
-
-    public override bool RestartsNodes => true;
-
-    public override Place? FailingPlace => Places[Part];
+    internal override FaultDescription Description => new()
+    {
+        Name = "write-error",
+        Group = FaultGroup.Disk,
+        Summary = "Makes writes to a node's log, store, snapshots or sidecar fail for a while. It may exit, but must "
+            + "recover and keep every acknowledged write.",
+        Traits = FaultTraits.FailsWrites | FaultTraits.NeedsVolumes | FaultTraits.Restarts,
+        FailingPlace = Places[Part],
+    };
 
     /// <summary>The part of the disk whose writes fail, one of <c>Parts</c>.</summary>
     [JsonRequired]

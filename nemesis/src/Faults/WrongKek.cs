@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
 
@@ -28,12 +29,14 @@ internal sealed record WrongKek : MisstartFault
         ["the right key for all to read"] = cluster => new StartChange { Kek = cluster.Kek, KekMode = Readable },
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    public override string Name => "wrong-kek";
-
-    public override bool NeedsKekFile => true;
-
-    public override string Summary =>
-        "Starts a node with a wrong, missing, malformed or world-readable KEK file. It must refuse to start.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "wrong-kek",
+        Group = FaultGroup.Keys,
+        Summary = "Starts a node with a wrong, missing, malformed or world-readable KEK file. It must refuse to start.",
+        Traits = FaultTraits.Stops | FaultTraits.NeedsKekFile,
+        After = RolloutAction.Bootstrap,
+    };
 
     protected override ImmutableArray<string> Ways => Every;
 

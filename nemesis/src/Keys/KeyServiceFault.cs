@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
@@ -11,16 +10,6 @@ namespace Elastickv.Jepsen.Nemesis.Keys;
 internal abstract record KeyServiceFault<TEvent> : Fault
     where TEvent : EventData
 {
-    public override string Group => "keys";
-
-    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.RunsAlone;
-
-    public override string? After => RolloutAction.RotateRaft;
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    internal override bool ExpectsService => true;
-
     public override ImmutableArray<Witness> Witnesses() =>
     [
         Witness.Of(WitnessMoment.Injected, trace =>

@@ -7,8 +7,6 @@ namespace Elastickv.Jepsen.Nemesis.Links;
 /// </summary>
 internal abstract record LinkFault : Fault
 {
-    public override string Group => "network";
-
     /// <summary>Undoes this fault on every link between the nodes and all others, both ways.</summary>
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {

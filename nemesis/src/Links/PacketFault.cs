@@ -24,8 +24,6 @@ internal abstract record PacketFault : LinkFault
             ? ObstacleToPackets(machine)
             : new Obstacle("the process driver proxies TCP streams and cannot act on packets", "use --driver docker");
 
-    public sealed override bool IsSporadic => true;
-
     /// <summary>Plans the fault on a random node, affecting 5% to 40% of its packets.</summary>
     public sealed override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Share = Math.Round(0.05 + chance.Random.NextDouble() * 0.35, 2) }, chance.Seconds(2, 3.5));

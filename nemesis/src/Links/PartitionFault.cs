@@ -14,11 +14,7 @@ internal abstract record PartitionFault : LinkFault
     /// <summary>The direction of the dropped traffic relative to the targets, or null for both.</summary>
     protected virtual LinkDirection? Lost => null;
 
-    public override bool IsSporadic => true;
-
     public override ImmutableArray<Witness> Witnesses() => [LinkWitness.Cut];
-
-    public override bool DisablesNodes => true;
 
     public sealed override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {

@@ -10,12 +10,6 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// <summary>Base class for faults that switch a node between the previous build and the build under test.</summary>
 internal abstract record BuildFault : NodeFault
 {
-    public override bool OnlyByName => true;
-
-    public override bool UpgradesNode => true;
-
-    public override bool RestartsNodes => true;
-
     public override ImmutableArray<Witness> Witnesses()
     {
         var changed = EffectWitness.Of(Effect.BuildChanged, "it already ran that build");

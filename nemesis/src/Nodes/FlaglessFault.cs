@@ -15,10 +15,6 @@ internal abstract record FlaglessFault : NodeFault
 {
     private readonly ConcurrentDictionary<string, byte> _changed = new(StringComparer.Ordinal);
 
-    public override bool NeedsEncryption => true;
-
-    public override bool RestartsNodes => true;
-
     /// <summary>The command-line flags to omit, without dashes.</summary>
     protected abstract ImmutableArray<string> Without { get; }
 

@@ -21,10 +21,6 @@ internal abstract record MembershipFault : NodeFault
     /// <summary>The timeout for a wiped node to rejoin, allowing for a very busy machine.</summary>
     protected static readonly TimeSpan RejoinLimit = TimeSpan.FromSeconds(30);
 
-    public override string Group => "membership";
-
-    public sealed override bool WipesNodes => true;
-
     public override ImmutableArray<Witness> Witnesses() =>
     [
         ProcessWitness.EndedMeanwhile,

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Witnesses;
 
@@ -14,12 +13,6 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 /// </summary>
 internal abstract record MisstartFault : NodeFault, IHasWays
 {
-    public override string Group => "keys";
-
-    public override bool StopsNodes => true;
-
-    public override string? After => RolloutAction.Bootstrap;
-
     /// <summary>The misconfiguration to apply, one of <c>Ways</c>.</summary>
     [JsonRequired]
     public string Way

@@ -17,8 +17,6 @@ internal abstract record NodeFault : Fault
 
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
 
-    public override string Group => "process";
-
     public sealed override Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken) =>
         OnEachAsync(async node =>
         {

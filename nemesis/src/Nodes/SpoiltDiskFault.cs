@@ -9,15 +9,11 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>
 /// Base class for faults that restart a node on corrupted or outdated files. It may refuse to run, but must never serve
-/// a wrong value. Healing replaces it, since its Raft state cannot be trusted.
+/// a wrong value. Healing replaces it, since its Raft state cannot be trusted. Such a fault runs only by name,
+/// because even a correct node need not survive disk corruption.
 /// </summary>
 internal abstract record SpoiltDiskFault : MembershipFault
 {
-    public sealed override string Group => "disk";
-
-    /// <summary>Always true, because even a correct node need not survive disk corruption.</summary>
-    public sealed override bool OnlyByName => true;
-
     public override ImmutableArray<Witness> Witnesses() =>
         [ProcessWitness.EndedMeanwhile, ProcessWitness.Started(StartReason.SpoiltDisk, WitnessMoment.Healed)];
 

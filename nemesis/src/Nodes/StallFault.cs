@@ -21,10 +21,6 @@ internal abstract record StallFault : Fault
 
     private bool _hasBegun;
 
-    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.RunsAlone | FaultTraits.Disables;
-
-    internal sealed override FaultProof Proof => FaultProof.None;
-
     public sealed override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         _hasBegun = true;

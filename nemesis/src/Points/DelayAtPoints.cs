@@ -19,13 +19,15 @@ internal sealed record DelayAtPoints : PointFault, IHasPoints
 
     private ImmutableDictionary<string, NodeDelays>? _running;
 
-    public override string Name => "delay-at-points";
-
-    public override string Summary =>
-        "Makes an instrumented node sleep for 20 ms before some statements, by default before its disk calls, for at "
-        + "most 30 % of the time. Every result must stay correct.";
-
-    internal override FaultProof Proof => FaultProof.None;
+    internal override FaultDescription Description => new()
+    {
+        Name = "delay-at-points",
+        Group = FaultGroup.Process,
+        Summary = "Makes an instrumented node sleep for 20 ms before some statements, by default before its disk "
+            + "calls, for at most 30 % of the time. Every result must stay correct.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Harmless,
+        Proof = FaultProof.None,
+    };
 
     /// <summary>
     /// The statements to delay, in the syntax of <see cref="PointTable.FindNear"/>; empty for all disk calls.
@@ -36,8 +38,6 @@ internal sealed record DelayAtPoints : PointFault, IHasPoints
     /// Whether the fault counts as tested even if no delay was reached, as with statements that run only at startup.
     /// </summary>
     public bool Optional { get; init; }
-
-    internal override bool IsHarmless => true;
 
     public Fault Narrow(ImmutableArray<string> points) => this with { At = points };
 

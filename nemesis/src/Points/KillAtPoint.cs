@@ -19,17 +19,16 @@ internal sealed record KillAtPoint : PointFault
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
 
-    public override string Name => "kill-at-point";
-
-    public override string Summary =>
-        "Makes an instrumented node kill itself before a statement, by default before any disk call. It must recover "
-        + "and leave no temporary copy of its data.";
-
-    internal override FaultProof Proof => new("U-85");
-
-    public override FaultTraits Traits => base.Traits | FaultTraits.Restarts | FaultTraits.Sporadic;
-
-    public override bool NeedsVolumes => PowerLoss;
+    internal override FaultDescription Description => new()
+    {
+        Name = "kill-at-point",
+        Group = FaultGroup.Process,
+        Summary = "Makes an instrumented node kill itself before a statement, by default before any disk call. It "
+            + "must recover and leave no temporary copy of its data.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Restarts | FaultTraits.Sporadic
+            | (PowerLoss ? FaultTraits.NeedsVolumes : FaultTraits.None),
+        Proof = new("U-85"),
+    };
 
     /// <summary>
     /// The statement to crash at, in the syntax of <see cref="PointTable.Find"/>; null for any disk call.

@@ -8,8 +8,6 @@ namespace Elastickv.Jepsen.Nemesis.Points;
 /// <summary>A fault that needs an instrumented node.</summary>
 internal abstract record PointFault : NodeFault
 {
-    public override FaultTraits Traits => FaultTraits.OnlyByName;
-
     public sealed override Obstacle? ObstacleIn(NodeAbilities node) =>
         node.Points is null ? new Obstacle("the node has no points", PointProtocol.Remedy) : null;
 }

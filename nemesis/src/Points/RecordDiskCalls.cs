@@ -10,17 +10,17 @@ namespace Elastickv.Jepsen.Nemesis.Points;
 /// </summary>
 internal sealed record RecordDiskCalls : PointFault
 {
-    public override string Name => "record-disk-calls";
-
-    public override string Summary =>
-        "Records the disk calls that an instrumented node executes meanwhile. It does the node no harm.";
-
-    internal override FaultProof Proof => FaultProof.None;
+    internal override FaultDescription Description => new()
+    {
+        Name = "record-disk-calls",
+        Group = FaultGroup.Process,
+        Summary = "Records the disk calls that an instrumented node executes meanwhile. It does the node no harm.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Harmless,
+        Proof = FaultProof.None,
+    };
 
     /// <summary>The label under which the disk calls are recorded; defaults to the fault's name.</summary>
     public string? Label { get; init; }
-
-    internal override bool IsHarmless => true;
 
     public override ImmutableArray<Witness> Witnesses() =>
     [

@@ -23,17 +23,16 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
 
     private static readonly ImmutableArray<string> Ways = [Flagless, Learner, Down];
 
-    public override string Name => "absent-member";
-
-    public override string Summary =>
-        "Requests both cutovers while a voter is down or has lost its flags, or a learner is paused. The leader must "
-        + "refuse them because of that member. It must also refuse to promote the learner unsafely.";
-
-    internal override FaultProof Proof => new("cutover-unchecked");
-
-    public override FaultTraits Traits => Way == Learner ? FaultTraits.Wipes : FaultTraits.Restarts;
-
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultDescription Description => new()
+    {
+        Name = "absent-member",
+        Group = FaultGroup.Admin,
+        Summary = "Requests both cutovers while a voter is down or has lost its flags, or a learner is paused. The "
+            + "leader must refuse them because of that member. It must also refuse to promote the learner unsafely.",
+        Traits = (Way == Learner ? FaultTraits.Wipes : FaultTraits.Restarts) | FaultTraits.OnlyByName,
+        After = RolloutAction.Bootstrap,
+        Proof = new("cutover-unchecked"),
+    };
 
     [JsonRequired]
     public string Way { get; init => field = Variant.Check(value, Ways); } = Down;

@@ -16,15 +16,17 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record AdminQueries : ProbeFault
 {
-    public override string Name => "admin-queries";
-
-    public override string Summary =>
-        "Asks every node for its keys and the leader for a resync, repeats the cutovers, and tries to retire a raft "
-        + "key that the log still needs. The replies must agree with the log, and the retirement must be refused.";
-
-    internal override FaultProof Proof => new("replies-omit-old-keys");
-
-    public override string? After => RolloutAction.Bootstrap;
+    internal override FaultDescription Description => new()
+    {
+        Name = "admin-queries",
+        Group = FaultGroup.Admin,
+        Summary = "Asks every node for its keys and the leader for a resync, repeats the cutovers, and tries to "
+            + "retire a raft key that the log still needs. The replies must agree with the log, and the retirement "
+            + "must be refused.",
+        Traits = FaultTraits.OnlyByName,
+        After = RolloutAction.Bootstrap,
+        Proof = new("replies-omit-old-keys"),
+    };
 
     protected override async Task ProbeAsync(Prober prober)
     {

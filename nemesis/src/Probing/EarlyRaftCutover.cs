@@ -14,15 +14,15 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record EarlyRaftCutover : ProbeFault
 {
-    public override string Name => "early-raft-cutover";
-
-    public override string Summary => "Takes the raft cutover before the storage cutover, which the design allows.";
-
-    internal override FaultProof Proof => new("epoch-needs-storage-envelope");
-
-    public override string? After => RolloutAction.Bootstrap;
-
-    public override bool MayTakeStep => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "early-raft-cutover",
+        Group = FaultGroup.Admin,
+        Summary = "Takes the raft cutover before the storage cutover, which the design allows.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.MayTakeStep,
+        After = RolloutAction.Bootstrap,
+        Proof = new("epoch-needs-storage-envelope"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.CallAnswered, "the cutover was not acknowledged")];

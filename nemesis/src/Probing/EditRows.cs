@@ -27,17 +27,16 @@ internal sealed record EditRows : SpoiltDiskFault
     private static readonly ImmutableArray<(RowEdit Edit, string Key)> Keys =
         [.. from copy in "ab" from edit in RowEdit.All.Index() select (edit.Item, $"row-{edit.Index}{copy}")];
 
-    public override string Name => "edit-rows";
-
-    public override string Summary =>
-        "Moves, swaps and relabels encrypted rows in a stopped node's store, makes it the leader, and later replaces "
-        + "it. Each read of such a row must fail, and the metrics must count it.";
-
-    internal override FaultProof Proof => new("cleared-state-served");
-
-    public override bool TransfersLeadership => true;
-
-    public override string? After => RolloutAction.EnableStorageEnvelope;
+    internal override FaultDescription Description => new()
+    {
+        Name = "edit-rows",
+        Group = FaultGroup.Disk,
+        Summary = "Moves, swaps and relabels encrypted rows in a stopped node's store, makes it the leader, and later "
+            + "replaces it. Each read of such a row must fail, and the metrics must count it.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.Wipes | FaultTraits.TransfersLeadership,
+        After = RolloutAction.EnableStorageEnvelope,
+        Proof = new("cleared-state-served"),
+    };
 
     public override ImmutableArray<Witness> Witnesses() => [Prober.Witness];
 

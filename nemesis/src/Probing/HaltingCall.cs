@@ -25,18 +25,17 @@ internal sealed record HaltingCall : ProbeFault, IHasWays
 
     public static ImmutableArray<string> Ways { get; } = [.. Calls.Select(call => call.Name)];
 
-    public override string Name => "halting-call";
-
-    public override string Summary =>
-        "Sends one admin call that would halt every replica if it reached the log. The leader must keep it out.";
-
-    internal override FaultProof Proof => new("halting-calls-proposed");
-
-    public override string? After => RolloutAction.RotateStorage;
-
-    public override bool NeedsKekFile => true;
-
-    public override bool RestartsNodes => Way == Probes.StaleEpoch.Name;
+    internal override FaultDescription Description => new()
+    {
+        Name = "halting-call",
+        Group = FaultGroup.Admin,
+        Summary = "Sends one admin call that would halt every replica if it reached the log. The leader must keep it "
+            + "out.",
+        Traits = FaultTraits.OnlyByName | (Way == Probes.StaleEpoch.Name ? FaultTraits.Restarts : FaultTraits.None)
+            | FaultTraits.NeedsKekFile,
+        After = RolloutAction.RotateStorage,
+        Proof = new("halting-calls-proposed"),
+    };
 
     [JsonRequired]
     public string Way { get; init => field = Variant.Check(value, Ways); } = Ways[0];

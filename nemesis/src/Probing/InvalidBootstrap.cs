@@ -13,15 +13,15 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record InvalidBootstrap : ProbeFault
 {
-    public override string Name => "invalid-bootstrap";
-
-    public override string Summary =>
-        "Before the bootstrap, sends each mutating call with one invalid field, and a bootstrap while two members "
-        + "share a 16-bit node id. The leader must refuse each for its own reason.";
-
-    internal override FaultProof Proof => new("colliding-members-unchecked");
-
-    public override bool MayTakeStep => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "invalid-bootstrap",
+        Group = FaultGroup.Admin,
+        Summary = "Before the bootstrap, sends each mutating call with one invalid field, and a bootstrap while two "
+            + "members share a 16-bit node id. The leader must refuse each for its own reason.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+        Proof = new("colliding-members-unchecked"),
+    };
 
     public override Episode PlanEpisode(Chance chance) =>
         base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };

@@ -17,15 +17,16 @@ internal sealed record KeyChangeRace : ProbeFault
 {
     private const int ReadsPerPort = 4;
 
-    public override string Name => "key-change-race";
-
-    public override string Summary =>
-        "Sends the next rollout step to all nodes at once, through the ports of all Raft groups, beside repeated "
-        + "cutovers and reads of the keys. Followers must refuse it, and every other reply must agree with the log.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override bool MayTakeStep => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "key-change-race",
+        Group = FaultGroup.Admin,
+        Summary = "Sends the next rollout step to all nodes at once, through the ports of all Raft groups, beside "
+            + "repeated cutovers and reads of the keys. Followers must refuse it, and every other reply must agree "
+            + "with the log.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+        Proof = FaultProof.None,
+    };
 
     [JsonRequired]
     public string Action { get; init => field = Variant.Check(value, RolloutAction.InOrder[1..]); } =

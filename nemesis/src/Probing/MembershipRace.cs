@@ -17,14 +17,16 @@ internal sealed record MembershipRace : ProbeFault
     private static readonly Member[] Learners =
         [.. OperatorProbes.Learners.Select((id, at) => new Member(id, $"127.0.0.{at + 1}:9", IsLearner: true))];
 
-    public override string Name => "membership-race";
-
-    public override string Summary =>
-        "Before the bootstrap, asks all nodes at once to add three learners to each Raft group, and then to remove "
-        + "them. Followers must refuse, each of a leader's replies must name its own log entry, and all must list the "
-        + "same members.";
-
-    internal override FaultProof Proof => new("stale-member-index");
+    internal override FaultDescription Description => new()
+    {
+        Name = "membership-race",
+        Group = FaultGroup.Admin,
+        Summary = "Before the bootstrap, asks all nodes at once to add three learners to each Raft group, and then to "
+            + "remove them. Followers must refuse, each of a leader's replies must name its own log entry, and all "
+            + "must list the same members.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.NeedsEncryption,
+        Proof = new("stale-member-index"),
+    };
 
     public override Episode PlanEpisode(Chance chance) =>
         base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };

@@ -19,15 +19,15 @@ internal sealed record MissPromotion : ProbeFault
     /// <summary>The number of timeouts to wait for an election. Reconnect backoff may use up the first.</summary>
     private const int Attempts = 2;
 
-    public override string Name => "miss-promotion";
-
-    public override string Summary =>
-        "Before the bootstrap, promotes a partitioned learner, then cuts off the leader. The majority that needs the "
-        + "new voter must elect a leader.";
-
-    internal override FaultProof Proof => new("learner-never-votes");
-
-    public override FaultTraits Traits => FaultTraits.Wipes;
+    internal override FaultDescription Description => new()
+    {
+        Name = "miss-promotion",
+        Group = FaultGroup.Admin,
+        Summary = "Before the bootstrap, promotes a partitioned learner, then cuts off the leader. The majority that "
+            + "needs the new voter must elect a leader.",
+        Traits = FaultTraits.Wipes | FaultTraits.OnlyByName | FaultTraits.NeedsEncryption,
+        Proof = new("learner-never-votes"),
+    };
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => settings.Nodes < 3
         ? new Obstacle("it needs a majority without the leader", "use --nodes 3")

@@ -17,15 +17,16 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record OperatorStep : ProbeFault
 {
-    public override string Name => "operator-step";
-
-    public override string Summary =>
-        $"Takes the next rollout step with {AdminTool.Name}, or by gRPC if there is none. The index in the reply "
-        + "must be that of the step's log entry.";
-
-    internal override FaultProof Proof => FaultProof.None;
-
-    public override bool MayTakeStep => true;
+    internal override FaultDescription Description => new()
+    {
+        Name = "operator-step",
+        Group = FaultGroup.Admin,
+        Summary =
+            $"Takes the next rollout step with {AdminTool.Name}, or by gRPC if there is none. The index in the reply "
+            + "must be that of the step's log entry.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.MayTakeStep | FaultTraits.NeedsEncryption,
+        Proof = FaultProof.None,
+    };
 
     [JsonRequired]
     public string Action { get; init => field = Variant.Check(value, RolloutAction.InOrder[1..]); } =

@@ -14,19 +14,16 @@ internal sealed record OptionalFeatures : ProbeFault
     private const string CompressFlag = "encryption-compress", BudgetFlag = "encryption-write-budget";
     private const int Budget = 300;
 
-    public override string Name => "optional-features";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Where the build has them, restarts a node with compression and a small write budget, and makes it the "
-        + "leader. A compressible value must read back, and writes must be refused before the budget is spent.";
-
-    internal override FaultProof Proof => new("compressed-value-cut");
-
-    public override FaultTraits Traits => FaultTraits.Restarts | FaultTraits.TransfersLeadership;
-
-    public override string? After => RolloutAction.EnableStorageEnvelope;
+    internal override FaultDescription Description => new()
+    {
+        Name = "optional-features",
+        Group = FaultGroup.Keys,
+        Summary = "Where the build has them, restarts a node with compression and a small write budget, and makes it "
+            + "the leader. A compressible value must read back, and writes must be refused before the budget is spent.",
+        Traits = FaultTraits.Restarts | FaultTraits.TransfersLeadership | FaultTraits.OnlyByName,
+        After = RolloutAction.EnableStorageEnvelope,
+        Proof = new("compressed-value-cut"),
+    };
 
     protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(async () =>
     {

@@ -18,17 +18,16 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record PartialFlags : FlaglessFault
 {
-    public override string Name => "partial-flags";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Before the bootstrap, lets a node lead that lacks some of the three encryption flags. It "
-        + "must not claim to be capable, and must refuse every mutating call.";
-
-    internal override FaultProof Proof => new("partial-flags-mutate");
-
-    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
+    internal override FaultDescription Description => new()
+    {
+        Name = "partial-flags",
+        Group = FaultGroup.Keys,
+        Summary = "Before the bootstrap, lets a node lead that lacks some of the three encryption flags. It must not "
+            + "claim to be capable, and must refuse every mutating call.",
+        Traits = FaultTraits.OnlyByName | FaultTraits.TransfersLeadership | FaultTraits.Restarts
+            | FaultTraits.NeedsEncryption,
+        Proof = new("partial-flags-mutate"),
+    };
 
     /// <summary>
     /// The comma-separated encryption flags to omit. The KEK flag cannot be omitted alone, since the node would not

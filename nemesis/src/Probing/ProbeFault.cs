@@ -10,12 +10,6 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal abstract record ProbeFault : NodeFault
 {
-    public override string Group => "admin";
-
-    public override bool OnlyByName => true;
-
-    public override bool NeedsEncryption => true;
-
     public override ImmutableArray<Witness> Witnesses() => [Prober.Witness];
 
     public override Episode PlanEpisode(Chance chance) =>

@@ -15,14 +15,15 @@ internal sealed record RestartWithLearner : ProbeFault
 {
     private const double SnapshotSeconds = 30;
 
-    public override string Name => "restart-with-learner";
-
-    public override string Summary =>
-        "Makes a node a learner, and restarts a voter whose snapshot covers that. It must list the same members.";
-
-    internal override FaultProof Proof => new("learners-forgotten");
-
-    public override FaultTraits Traits => FaultTraits.Wipes;
+    internal override FaultDescription Description => new()
+    {
+        Name = "restart-with-learner",
+        Group = FaultGroup.Admin,
+        Summary = "Makes a node a learner, and restarts a voter whose snapshot covers that. It must list the same "
+            + "members.",
+        Traits = FaultTraits.Wipes | FaultTraits.OnlyByName | FaultTraits.NeedsEncryption,
+        Proof = new("learners-forgotten"),
+    };
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => settings.Nodes < 3
         ? new Obstacle("it needs a quorum without the learner", "use --nodes 3")

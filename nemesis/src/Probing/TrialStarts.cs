@@ -21,24 +21,17 @@ internal sealed record TrialStarts : ProbeFault
 {
     private const string RaftCutover = "raft_envelope_cutover_index", KekVariable = "ELASTICKV_KEK_BASE64";
 
-    public override string Name => "trial-starts";
-
-    public override string Group => "keys";
-
-    public override string Summary =>
-        "Starts a node with wrong cutovers in its sidecar and, once it has a snapshot after them, with an exhausted "
-        + "epoch, invalid sidecar fields, a compacted gap, a colliding id, an unknown snapshot header, KEKs from "
-        + "the environment and malformed KEK URIs. Each refusal must have its own reason.";
-
-    internal override FaultProof Proof => new("epoch-wraps");
-
-    public override FaultTraits Traits => FaultTraits.Stops;
-
-    public override bool ForgesFiles => true;
-
-    public override bool NeedsKekFile => true;
-
-    public override string? After => RolloutAction.EnableRaftEnvelope;
+    internal override FaultDescription Description => new()
+    {
+        Name = "trial-starts",
+        Group = FaultGroup.Keys,
+        Summary = "Starts a node with wrong cutovers in its sidecar and, once it has a snapshot after them, with an "
+            + "exhausted epoch, invalid sidecar fields, a compacted gap, a colliding id, an unknown snapshot header, "
+            + "KEKs from the environment and malformed KEK URIs. Each refusal must have its own reason.",
+        Traits = FaultTraits.Stops | FaultTraits.OnlyByName | FaultTraits.ForgesFiles | FaultTraits.NeedsKekFile,
+        After = RolloutAction.EnableRaftEnvelope,
+        Proof = new("epoch-wraps"),
+    };
 
     protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(async () =>
     {

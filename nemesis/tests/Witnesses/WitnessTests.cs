@@ -222,11 +222,8 @@ internal sealed class WitnessTests : IDisposable
     /// <summary>Claims the witnesses of a fault, and does nothing.</summary>
     private sealed record NoOp(Fault Model) : Fault
     {
-        public override string Name => Model.Name;
-
-        public override string Group => Model.Group;
-
-        public override string Summary => "Nothing happens.";
+        internal override FaultDescription Description =>
+            new() { Name = Model.Name, Group = Model.Group, Summary = "Nothing happens." };
 
         public override ImmutableArray<Witness> Witnesses() => Model.Witnesses();
 

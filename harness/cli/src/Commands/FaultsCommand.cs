@@ -15,7 +15,7 @@ internal static class FaultsCommand
         {
             foreach (var fault in faults)
                 parsed.InvocationConfiguration.Output.WriteLine(
-                    $"{fault.Name,-20} {fault.Group,-10} {fault.Summary}{Limits(fault)}");
+                    $"{fault.Name,-20} {fault.Group,-10} {fault.Description.Summary}{Limits(fault)}");
         });
         return command;
     }

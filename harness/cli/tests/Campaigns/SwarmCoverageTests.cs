@@ -43,7 +43,7 @@ internal sealed class SwarmCoverageTests
                 FaultCatalogue.All.Where(fault => fault.ObstacleOn(Able) is null).Select(fault => fault.Name)
                     .Except(settings.SelectMany(one => one.Faults)),
                 Is.SubsetOf(FaultCatalogue.All
-                    .Where(fault => fault.OnlyByName && !fault.Traits.HasFlag(FaultTraits.SwarmOnly))
+                    .Where(fault => fault.OnlyByName && !fault.Has(FaultTraits.SwarmOnly))
                     .Select(fault => fault.Name)));
             Assert.That(
                 WorkloadCatalogue.All.Select(kind => kind.Name)
@@ -93,7 +93,7 @@ internal sealed class SwarmCoverageTests
     [Category("Slow")]
     public void Faults_that_are_drawn_last_leave_the_plans_of_small_seeds_alone([Range(1, 8)] int seed)
     {
-        var released = FaultCatalogue.All.RemoveAll(fault => fault.Traits.HasFlag(FaultTraits.DrawnLast));
+        var released = FaultCatalogue.All.RemoveAll(fault => fault.Has(FaultTraits.DrawnLast));
 
         var plans = new[] { released, FaultCatalogue.All }
             .Select(faults => new SwarmPlans(FaultNames.Everything, Driver.Process, Able, Support, faults))

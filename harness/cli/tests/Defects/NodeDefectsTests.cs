@@ -34,9 +34,9 @@ internal sealed class NodeDefectsTests
             .ToLookup(pair => pair.fault, pair => pair.Name);
 
         using var all = Assert.EnterMultipleScope();
-        foreach (var fault in FaultCatalogue.All.Where(fault => fault.Proof?.Defect is not null))
+        foreach (var fault in FaultCatalogue.All.Where(fault => fault.Description.Proof?.Defect is not null))
         {
-            var name = fault.Proof!.Defect!;
+            var name = fault.Description.Proof!.Defect!;
             var scenario = scripted.FirstOrDefault(defect => defect.Name == name)?.Scenario;
             if (scenario is not null || inScenarios.Contains(fault.Name))
                 Assert.That(inScenarios[fault.Name], Does.Contain(scenario), $"{fault.Name} and {name}");

@@ -4,14 +4,15 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Tests.Faults;
 
-/// <summary>A fault of which nothing but this file knows.</summary>
+/// <summary>A fault with an obstacle, a plan and a witness, of which nothing but this file knows.</summary>
 internal sealed record Hiccup : Fault
 {
-    public override string Name => "hiccup";
-
-    public override string Group => "nodes";
-
-    public override string Summary => "A node stops for a moment.";
+    internal override FaultDescription Description => new()
+    {
+        Name = "hiccup",
+        Group = "nodes",
+        Summary = "A node stops for a moment.",
+    };
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) => machine.Packets ? null : new Obstacle("nothing to swallow", "drink water");
 

@@ -15,12 +15,12 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Faults;
 
-/// <summary>What it takes to add a fault: one file, <see cref="Hiccup"/>, and one line in the catalogue.</summary>
+/// <summary>What it takes to add a fault: one file and one line in the catalogue.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Category("Slow")]
 internal sealed class NewFaultTests : IDisposable
 {
-    private static readonly ImmutableArray<Fault> Catalogue = [.. FaultCatalogue.All, new Hiccup()];
+    private static readonly ImmutableArray<Fault> Catalogue = [.. FaultCatalogue.All, new Hiccup(), new Nap()];
 
     private readonly RunFolder _run = new(Directory.CreateTempSubdirectory("jepsen-cli-").FullName);
 
@@ -47,6 +47,14 @@ internal sealed class NewFaultTests : IDisposable
     }
 
     [Test]
+    public async Task A_description_and_two_actions_make_a_fault_that_is_planned_and_injected()
+    {
+        var summary = await RunAsync(MachineAbilities.OfProcesses, "nap");
+
+        Assert.That(summary, Does.Match(@"nap +n\d .*woke up"));
+    }
+
+    [Test]
     public async Task An_unavailable_new_fault_is_noted_in_the_summary_and_coverage()
     {
         var summary = await RunAsync(MachineAbilities.OfProcesses);
@@ -55,9 +63,10 @@ internal sealed class NewFaultTests : IDisposable
     }
 
     /// <summary>Makes a random plan, runs it on a cluster in memory, and judges what was stored. Returns what was printed.</summary>
-    private async Task<string> RunAsync(MachineAbilities machine)
+    private async Task<string> RunAsync(MachineAbilities machine, string fault = "hiccup")
     {
-        var plan = PlanGenerator.Generate(5, PlanSample.Settings with { Faults = ["hiccup"], TimeLimit = TimeSpan.FromSeconds(20) }, Catalogue);
+        var settings = PlanSample.Settings with { Faults = [fault], TimeLimit = TimeSpan.FromSeconds(20) };
+        var plan = PlanGenerator.Generate(5, settings, Catalogue);
         PlanFile.Write(plan, _run.Plan);
         await File.WriteAllBytesAsync(_run.Kek, new byte[32]);
         var cluster = new MemoryCluster { Machine = machine };

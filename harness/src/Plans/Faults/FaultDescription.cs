@@ -1,30 +1,35 @@
-using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Describes a fault's effects in a timeline event, so that checkers need not recognize its name.</summary>
-internal static class FaultDescription
+/// <summary>What plans, the runner and the manual know about a fault without running it.</summary>
+internal readonly record struct FaultDescription
 {
-    public static FaultBegan Create(string step, Fault fault)
-    {
-        var cuts = fault is { Group: FaultGroup.Network, DisablesNodes: true };
-        var callsAdmin = fault.Group == FaultGroup.Admin || fault.Traits.HasFlag(FaultTraits.CallsAdmin);
-        var actions = If(fault.TransfersLeadership, FaultActions.TransfersLeadership)
-            | If(callsAdmin, FaultActions.CallsAdmin)
-            | If(fault.Traits.HasFlag(FaultTraits.FailsWrites), FaultActions.FailsWrites);
-        var onlyRemoves = actions == FaultActions.None && !fault.Traits.HasFlag(FaultTraits.CutsSomeLinks)
-            && fault is { DisablesNodes: true, WipesNodes: false, RunsAlone: false };
-        return new FaultBegan(step)
-        {
-            FailingPlace = fault.FailingPlace,
-            Actions = actions
-                | If(fault.StopsNodes && !fault.RestartsNodes, FaultActions.Pauses)
-                | If(fault.Traits.HasFlag(FaultTraits.StallsDisks), FaultActions.StallsDisks)
-                | If(cuts && !fault.ForcesSnapshot && !fault.RunsAlone, FaultActions.Partitions)
-                | If(fault.DisablesNodes, FaultActions.Disconnects)
-                | If(onlyRemoves || fault.ExpectsService, FaultActions.SparesOthers),
-        };
-    }
+    /// <summary>The name used in plans, timelines and <c>--faults</c>.</summary>
+    public required string Name { get; init; }
 
-    private static FaultActions If(bool holds, FaultActions action) => holds ? action : FaultActions.None;
+    /// <summary>The fault's <see cref="FaultGroup"/>, which <c>--faults</c> also accepts.</summary>
+    public required string Group { get; init; }
+
+    /// <summary>The text shown in the help and the manual.</summary>
+    public required string Summary { get; init; }
+
+    public FaultTraits Traits { get; init; }
+
+    /// <summary>The <see cref="RolloutAction"/> that must precede the fault; null for none.</summary>
+    public string? After { get; init; }
+
+    /// <summary>The <see cref="AdminCall"/> that the fault requires and a build may lack; null for none.</summary>
+    public string? OptionalCall { get; init; }
+
+    /// <summary>The part of the targets' disks where writes fail, if limited to one part.</summary>
+    public Place? FailingPlace { get; init; }
+
+    /// <summary>
+    /// The planted defect that the fault is known to expose in the reference node; null if a dedicated test verifies
+    /// the fault instead.
+    /// </summary>
+    public FaultProof? Proof { get; init; }
 }

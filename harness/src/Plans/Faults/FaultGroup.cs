@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>The values of <see cref="Fault.Group"/> that plans treat specially.</summary>
+/// <summary>The categories of faults.</summary>
 internal static class FaultGroup
 {
     public const string Process = "process";
@@ -9,4 +9,6 @@ internal static class FaultGroup
     public const string Clock = "clock";
     public const string Admin = "admin";
     public const string Clients = "clients";
+    public const string Keys = "keys";
+    public const string Membership = "membership";
 }

@@ -6,7 +6,7 @@ internal enum FaultTraits
 {
     None = 0,
 
-    /// <summary>The targets do not write to disk until the fault is healed.</summary>
+    /// <summary>The targets' processes end, and start again when the fault is healed.</summary>
     Stops = 1 << 0,
 
     /// <summary>The fault ends and restarts a process.</summary>
@@ -43,7 +43,7 @@ internal enum FaultTraits
     /// <summary>The fault makes admin calls. Implied for the <c>admin</c> group.</summary>
     CallsAdmin = 1 << 11,
 
-    /// <summary>Writes to the targets' disks fail, either everywhere or in <see cref="Fault.FailingPlace"/>.</summary>
+    /// <summary>Writes to the targets' disks fail, everywhere or in the description's failing place.</summary>
     FailsWrites = 1 << 12,
 
     /// <summary>The partition is partial, so the targets can still disrupt other nodes.</summary>
@@ -54,4 +54,49 @@ internal enum FaultTraits
 
     /// <summary>Writes to the targets' disks block.</summary>
     StallsDisks = 1 << 15,
+
+    /// <summary>The targets' processes are frozen until the fault is healed.</summary>
+    Pauses = 1 << 16,
+
+    /// <summary>
+    /// The fault edits a stopped node's files. The disk is not captured, as checkers would blame the node.
+    /// </summary>
+    ForgesFiles = 1 << 17,
+
+    /// <summary>Each node must have a file system of its own, whose power can be cut.</summary>
+    NeedsVolumes = 1 << 18,
+
+    /// <summary>The fault moves the Raft groups' leaders to different nodes.</summary>
+    ScattersLeaders = 1 << 19,
+
+    /// <summary>The fault may perform a rollout step ahead of the plan.</summary>
+    MayTakeStep = 1 << 20,
+
+    /// <summary>The fault needs encryption. Implied if it must follow a rollout step.</summary>
+    NeedsEncryption = 1 << 21,
+
+    /// <summary>The fault needs a KEK file instead of a key service.</summary>
+    NeedsKekFile = 1 << 22,
+
+    /// <summary>
+    /// A random plan that avoids known issues must still apply the fault to the leader at least once.
+    /// </summary>
+    Essential = 1 << 23,
+
+    /// <summary>Plans with automatically chosen faults include this one after encryption is enabled.</summary>
+    DueAfterCutover = 1 << 24,
+
+    /// <summary>Every plan with automatically chosen faults includes this one.</summary>
+    InEveryPlan = 1 << 25,
+
+    /// <summary>
+    /// The targets stay running and connected, so the fault is allowed even where a rule excludes all.
+    /// </summary>
+    Harmless = 1 << 26,
+
+    /// <summary>Requests must still succeed during the fault. Implied for the <c>clients</c> group.</summary>
+    ExpectsService = 1 << 27,
+
+    /// <summary>The fault changes a node's build. The catalogue has first the upgrade, then the rollback.</summary>
+    UpgradesNode = 1 << 28,
 }

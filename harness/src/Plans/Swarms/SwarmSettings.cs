@@ -138,7 +138,7 @@ internal static class SwarmSettings
         var spareClocks = settings.Workload.Split(',').Any(offer.NeedRightClocks.Contains);
         var possible = offer.Faults
             .Where(fault => moments.Allows(fault) && Suits(fault, settings))
-            .Where(fault => !fault.Traits.HasFlag(FaultTraits.DrawnLast))
+            .Where(fault => !fault.Has(FaultTraits.DrawnLast))
             .Where(fault => !(spareClocks && fault.Group == FaultGroup.Clock))
             .ToLookup(fault => fault.RunsAlone);
         if (IsBulky(settings) && possible[true].FirstOrDefault(fault => fault.ForcesSnapshot) is { } install)
@@ -164,7 +164,7 @@ internal static class SwarmSettings
         const int OneIn = 4;
         var plain = settings with { Groups = null, Nodes = 3 };
         return offer.Faults
-            .Where(fault => fault.Traits.HasFlag(FaultTraits.DrawnLast) && Suits(fault, settings))
+            .Where(fault => fault.Has(FaultTraits.DrawnLast) && Suits(fault, settings))
             .Where(fault => fault.ObstacleWith(plain) is not null || random.Next(OneIn) == 0)
             .Where(new AllowedMoments(settings).Allows)
             .Select(fault => fault.Name);

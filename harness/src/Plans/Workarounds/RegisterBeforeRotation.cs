@@ -29,7 +29,7 @@ internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.Regi
     /// <summary>
     /// Rejects faults in which a node rotates keys itself, since writers cannot be registered in advance.
     /// </summary>
-    public override bool Allows(Fault fault) => !fault.Traits.HasFlag(FaultTraits.RotatesKeys);
+    public override bool Allows(Fault fault) => !fault.Has(FaultTraits.RotatesKeys);
 
     public override async Task BeforeStorageKeyAsync(uint key, INode leader, TimeSpan timeout, CancellationToken stop)
     {

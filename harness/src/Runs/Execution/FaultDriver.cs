@@ -83,7 +83,7 @@ internal sealed class FaultDriver(FaultScene scene, Timeline timeline)
         }
 
         var check = _active[step.Id] = new WitnessCheck(Scene, fault, timeline);
-        timeline.RecordData(RunEventKind.FaultBegin, fault.Name, nodes, FaultDescription.Create(step.Id, fault));
+        timeline.RecordData(RunEventKind.FaultBegin, fault.Name, nodes, FaultEvents.Began(step.Id, fault));
         if (await WhileBusyAsync(() => fault.BeginAsync(Scene, cancellationToken)) is { } detail)
             timeline.Record(RunEventKind.Note, fault.Name, nodes, detail);
         await check.ObserveAsync(WitnessMoment.Injected, cancellationToken);

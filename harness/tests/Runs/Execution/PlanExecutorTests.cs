@@ -288,13 +288,8 @@ internal sealed class PlanExecutorTests : IDisposable
 
     private sealed record RecordedFault(FaultRecord Record, string Called) : Fault
     {
-        public override string Name => Called;
-
-        public override string Group => "nodes";
-
-        public override string Summary => "Is recorded.";
-
-        public override Episode PlanEpisode(Chance chance) => throw new NotSupportedException();
+        internal override FaultDescription Description =>
+            new() { Name = Called, Group = "nodes", Summary = "Is recorded." };
 
         public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
         {

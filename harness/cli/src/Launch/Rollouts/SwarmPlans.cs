@@ -78,5 +78,5 @@ internal sealed class SwarmPlans
     }
 
     /// <summary>Checks whether a correct node must survive the fault at any moment. Other faults are opt-in.</summary>
-    private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault.Traits.HasFlag(FaultTraits.SwarmOnly);
+    private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault.Has(FaultTraits.SwarmOnly);
 }

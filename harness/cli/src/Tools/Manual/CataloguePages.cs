@@ -72,10 +72,10 @@ internal static class CataloguePages
 
     private static string FormatFault(Fault fault) => Row(
         $"`{fault.Name}`",
-        fault.Summary,
+        fault.Description.Summary,
         Code(ListParameters(fault)),
         string.Join(' ', ListLimits(fault)),
-        fault.Proof switch { null => "(mock)", { Defect: { } name } => $"`{name}`", _ => "not shown" });
+        fault.Description.Proof switch { null => "(mock)", { Defect: { } name } => $"`{name}`", _ => "not shown" });
 
     private static IEnumerable<string> ListParameters(Fault fault) => fault.GetType().GetProperties()
         .Where(property => property.DeclaringType != typeof(Fault) && property.SetMethod is { IsPublic: true })
@@ -87,7 +87,7 @@ internal static class CataloguePages
     {
         if (fault.OnlyByName)
             yield return "Opt-in.";
-        if (fault.Traits.HasFlag(FaultTraits.DrawnLast))
+        if (fault.Has(FaultTraits.DrawnLast))
             yield return "In the nightly, not in the gate.";
         if (fault.After is { } step)
             yield return $"Only after `{step}`.";

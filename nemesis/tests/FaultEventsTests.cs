@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
 [TestFixture]
-internal sealed class FaultDescriptionTests
+internal sealed class FaultEventsTests
 {
     [TestCase("pause", FaultActions.Pauses | FaultActions.Disconnects | FaultActions.SparesOthers)]
     [TestCase("snapshot-lag", FaultActions.Disconnects | FaultActions.SparesOthers)]
@@ -14,6 +14,6 @@ internal sealed class FaultDescriptionTests
     [TestCase("disk-full", FaultActions.FailsWrites | FaultActions.Disconnects)]
     [TestCase("slow-link", FaultActions.None)]
     public void A_fault_records_what_it_does(string name, FaultActions actions) => Assert.That(
-        FaultDescription.Create("f1", FaultCatalogue.All.Single(fault => fault.Name == name)).Actions,
+        FaultEvents.Began("f1", FaultCatalogue.All.Single(fault => fault.Name == name)).Actions,
         Is.EqualTo(actions));
 }
