@@ -62,11 +62,100 @@ internal sealed class CampaignStagesTests
 
         var context = await RunAsync(CreateOrder("gate"), folder, new Hanging(), new Failing("runs", false));
 
-        Assert.That((context.HasFailed, context.Stop.IsCancellationRequested), Is.EqualTo((true, false)));
+        Assert.That(context.HasFailed);
         Assert.That(
             CampaignPolicy.Objections(context.Runs.WithComparisons(context.Folder)).Select(one => one.Reason),
             Has.One.EqualTo(
                 "the stage \"answers\" was given up after 0 s, while waiting for the end of \"cluster 3\""));
+    }
+
+    [Test]
+    public async Task The_runs_start_beside_the_answers_and_the_cost_after_both()
+    {
+        using var folder = new TestFolder();
+        var (events, began) = (new List<string>(), new TaskCompletionSource());
+
+        await RunAsync(
+            CreateOrder("pull-request") with { Jobs = 3 },
+            folder,
+            new Scripted("answers", _ => NoteAfterAsync(began.Task, "answers")),
+            new Scripted("runs", context =>
+            {
+                began.SetResult();
+                return NoteAfterAsync(context.Earlier, "runs");
+            }),
+            new Scripted("cost", _ => NoteAfterAsync(Task.CompletedTask, "cost")));
+
+        Assert.That(events, Is.EqualTo(["answers", "runs", "cost"]));
+
+        async Task NoteAfterAsync(Task awaited, string name)
+        {
+            await awaited.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            events.Add(name);
+        }
+    }
+
+    [Test]
+    public async Task With_fail_fast_a_failure_ends_the_stage_beside_it()
+    {
+        using var folder = new TestFolder();
+
+        await RunAsync(
+            CreateOrder("pull-request") with { Jobs = 3, FailsFast = true },
+            folder,
+            new Scripted("answers", context => Task.WhenAny(Task.Delay(Timeout.Infinite, context.Stop))),
+            new Scripted("runs", new Failing("", false).RunAsync),
+            new Scripted("cost", _ => throw new InvalidOperationException()));
+
+        Assert.That(SkippedStages.Read(folder.Path)!.Names, Is.EqualTo(["cost"]));
+    }
+
+    [TestCase("pull-request --jobs 3", true)]
+    [TestCase("pull-request --jobs 1", false)]
+    [TestCase("pull-request --jobs 3 --budget 2m", false)]
+    [TestCase("gate --jobs 3", false)]
+    public async Task Runs_start_beside_answers_only_if_those_cover_no_less_for_it(string words, bool isBeside)
+    {
+        var plan = await PlanAsync([.. words.Split(' '), "--against", "/bin/false"]);
+
+        Assert.That(plan.Contains(" min more", StringComparison.Ordinal), Is.EqualTo(isBeside), plan);
+    }
+
+    [Test]
+    public void A_pull_request_announces_what_the_last_ones_took_less_what_a_stored_base_saves()
+    {
+        using var folder = new TestFolder();
+        var order = CreateOrder("pull-request") with { Jobs = 2 };
+        ICampaignStage[] stages = [new Scripted("answers"), new Scripted("runs")];
+
+        new StageTimes(order, stages, folder.Path).Keep([Took("answers", 200), Took("runs", 200)]);
+        Assert.That(Expect(order), Is.EqualTo([200, 200]));
+
+        File.WriteAllText(folder.At("answers"), "");
+        Assert.That(Expect(order), Is.EqualTo([130, 235]).Within(0.01));
+
+        new StageTimes(order, stages, folder.Path).Keep([Took("answers", 110), Took("runs", 245)]);
+        Assert.That(Expect(order), Is.EqualTo([120, 240]).Within(0.01));
+        Assert.That(Expect(order with { Jobs = 1 }), Is.EqualTo([39, 60]).Within(0.01));
+
+        IEnumerable<double> Expect(CampaignOrder next) =>
+            new StageTimes(next, stages, folder.Path).Expect([]).Select(stage => stage.Time.TotalSeconds);
+
+        static StageTime Took(string name, int seconds) => new(name, TimeSpan.FromSeconds(seconds), name == "runs");
+    }
+
+    [Test]
+    public void The_budget_does_not_count_the_time_beside_another_stage()
+    {
+        var (time, answers) = (new FakeTimeProvider(), new TaskCompletionSource());
+        var order = CreateOrder("pull-request") with { Budget = TimeSpan.FromMinutes(10) };
+        var budget = new RunBudget(order, [], time, answers.Task);
+
+        time.Advance(TimeSpan.FromMinutes(20));
+        answers.SetResult();
+        time.Advance(TimeSpan.FromMinutes(1));
+
+        Assert.That(budget.FindLeft().TotalMinutes, Is.EqualTo(9));
     }
 
     [Test]
@@ -110,18 +199,18 @@ internal sealed class CampaignStagesTests
         Store = "",
     };
 
-    private static async Task<StageContext> RunAsync(
+    private static async Task<StageRunner> RunAsync(
         CampaignOrder order, TestFolder folder, params ICampaignStage[] stages)
     {
         using var signals = new Signals(CancellationToken.None);
         using var journal = new Journal<CampaignEntry>(folder.At("runs.jsonl"));
-        var context = new StageContext(order, new(folder.Path, IsResumed: false), TextWriter.Null, signals)
+        using var runner = new StageRunner(order, new(folder.Path, IsResumed: false), TextWriter.Null, signals)
         {
             Journal = journal,
             Runs = new(order.Campaign, []),
         };
-        await context.RunAsync(stages);
-        return context;
+        await runner.RunAsync(stages, new StageTimes(order, stages).Expect([])).WaitAsync(TimeSpan.FromMinutes(1));
+        return runner;
     }
 
     private static async Task<string> PlanAsync(params string[] words)
@@ -147,11 +236,22 @@ internal sealed class CampaignStagesTests
         }
     }
 
+    private sealed record Scripted(string Name, Func<StageContext, Task>? Work = null) : ICampaignStage
+    {
+        public TimeSpan Duration => TimeSpan.FromMinutes(1);
+
+        public bool MayStartBeside(ICampaignStage earlier) => Name == "runs";
+
+        public bool IsShortenedBy(string baseFolder) => File.Exists(Path.Combine(baseFolder, Name));
+
+        public Task RunAsync(StageContext context) => Work!(context);
+    }
+
     private sealed record Failing(string Name, bool IsSkippedAfterFailure) : ICampaignStage
     {
         public Task RunAsync(StageContext context)
         {
-            context.HasFailed = true;
+            context.HasFailed = !context.Stop.IsCancellationRequested;
             return Task.CompletedTask;
         }
     }

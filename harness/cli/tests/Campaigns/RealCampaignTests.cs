@@ -60,7 +60,8 @@ internal sealed class RealCampaignTests
         using var folder = new TestFolder();
         var campaign = await UnpackAsync("red-pull-request-19a4c090", folder);
 
-        var problems = CampaignProblems.List(CampaignMerge.Read([campaign], FaultCatalogue.All));
+        var result = CampaignMerge.Read([campaign], FaultCatalogue.All);
+        var problems = CampaignProblems.List(result);
         var texts = problems.ToLookup(item => item.Tone, item => item.Text);
 
         string[] bugs =
@@ -73,6 +74,7 @@ internal sealed class RealCampaignTests
         Assert.That(problems.SelectMany(item => item.ListRemedies()).Sum(one => one.Lines.Count), Is.EqualTo(68));
         Assert.That(texts[Tone.Warning], Has.Exactly(2).Contains("snapshot token version 72"));
         Assert.That(problems.Select(item => item.Command), Has.None.Null);
+        Assert.That(CampaignConclusion.Of(result, campaign), Does.Contain("\n5 checks have no result.\n"));
     }
 
     private static async Task<string> UnpackAsync(string name, TestFolder folder)

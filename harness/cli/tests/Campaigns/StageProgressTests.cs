@@ -4,11 +4,11 @@ namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 
 internal sealed class StageProgressTests
 {
-    private static readonly ICampaignStage[] Stages =
+    private static readonly StageTime[] Stages =
     [
-        new Stage("lives", TimeSpan.FromMinutes(3)),
-        new Stage("base", TimeSpan.Zero),
-        new Stage("cost", TimeSpan.FromMinutes(2)),
+        new("lives", TimeSpan.FromMinutes(3)),
+        new("base", TimeSpan.Zero),
+        new("cost", TimeSpan.FromMinutes(2)),
     ];
 
     [TestCase(0, ExpectedResult = "stage 1 of 3: lives, about 3 min; 5 min left in all")]
@@ -24,8 +24,8 @@ internal sealed class StageProgressTests
     public string Progress_prefers_the_stages_own_count(int seconds, string? activity) =>
         new StageProgress(Stages, 0).Format(TimeSpan.FromSeconds(seconds), activity);
 
-    private sealed record Stage(string Name, TimeSpan Duration) : ICampaignStage
-    {
-        public Task RunAsync(StageContext context) => Task.CompletedTask;
-    }
+    [Test]
+    public void A_stage_beside_another_lasts_for_the_time_of_both() => Assert.That(
+        new StageProgress([Stages[0], new("runs", TimeSpan.FromMinutes(1), true), Stages[2]], 1).FormatStart(),
+        Is.EqualTo("stage 2 of 3: runs, beside the lives, about 4 min; 6 min left in all"));
 }

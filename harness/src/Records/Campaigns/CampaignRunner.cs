@@ -29,6 +29,14 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
     /// <summary>The maximum number of concurrent runs. Retries of inconclusive runs execute alone.</summary>
     public int Jobs { get; init; } = 1;
 
+    /// <summary>
+    /// The end of other work on this machine. Until then the budget does not count, no run is repeated, and the
+    /// shortest runs go first, <see cref="JobsBeside"/> at a time. They add the least load, and fail the soonest.
+    /// </summary>
+    internal Task Earlier { get; init; } = Task.CompletedTask;
+
+    internal int JobsBeside { get; init; }
+
     /// <summary>Whether an undecided run gets a second attempt.</summary>
     internal Func<bool> Retries { get; init; } = () => true;
 
@@ -54,13 +62,20 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
         using var late = new CancellationTokenSource(SharesBudget ? Timeout.InfiniteTimeSpan : budget + grace, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
         var running = new Dictionary<Task<CampaignOutcome?>, CampaignRun>();
+        var isBeside = !Earlier.IsCompleted;
         try
         {
             while (true)
             {
+                if (isBeside)
+                    (began, isBeside) = (time.GetTimestamp(), !Earlier.IsCompleted);
                 var left = isLimited ? budget - time.GetElapsedTime(began) : TimeSpan.MaxValue;
-                var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
-                if (hasRoom && Next(campaign, outcomes, [.. running.Values], left, grace) is { } run)
+                var hasRoom = running.Count < (isBeside ? Math.Min(Jobs - 1, JobsBeside) : Jobs)
+                    && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
+                var run = !hasRoom ? null
+                    : isBeside ? FindShortest(campaign.Runs.Where(one => !begun.Contains(one.Id)), left)
+                    : Next(campaign, outcomes, [.. running.Values], left, grace);
+                if (run is not null)
                 {
                     begun.Add(run.Id);
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
@@ -68,11 +83,10 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
                     continue;
                 }
 
-                if (running.Count == 0)
+                if (running.Count == 0 && !isBeside)
                     return new CampaignResult(WithoutSpareRuns(campaign, begun), [.. outcomes]);
-                var ended = await Task.WhenAny(running.Keys);
-                running.Remove(ended);
-                if (await ended is { } outcome)
+                var next = await Task.WhenAny(isBeside ? running.Keys.Append(Earlier) : running.Keys);
+                if (next is Task<CampaignOutcome?> ended && running.Remove(ended) && await ended is { } outcome)
                     Record(ApplyCampaignPolicy(campaign, outcome), outcomes);
             }
         }
@@ -105,6 +119,9 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
         outcomes.Add(outcome);
         observer.Ended(outcome);
     }
+
+    private CampaignRun? FindShortest(IEnumerable<CampaignRun> runs, TimeSpan left) =>
+        runs.Where(run => _times.Expect(run.Plan) <= left).MinBy(run => _times.Expect(run.Plan));
 
     /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
     private CampaignRun? Next(

@@ -68,18 +68,24 @@ internal sealed record CostReport(string Baseline, string Candidate, DateTimeOff
         BudgetStatus.Exceeded => Describe(),
         BudgetStatus.Kept => "cost within budget",
         _ when Suspect => Describe(),
-        _ => Failure is null ? "cost unknown" : "cost not measured",
+        _ when Failure is not null => "cost not measured",
+        _ when List(BudgetStatus.Kept) is [_, ..] kept =>
+            $"cost within {kept.Count} of {Ratios.Count(ratio => ratio.Status is not null)} budgets "
+            + $"(too noisy: {Name(List(BudgetStatus.Unresolved))})",
+        _ => "cost unknown",
     };
 
     /// <summary>The result in one line, with the measures that decide it.</summary>
     public string Describe()
     {
         var subject = Baseline == Clear ? "encryption" : "the change";
-        var deciding = Ratios.Where(ratio => ratio.Status == Status).Select(one => $"{one.Name} {one.FormatRatio()}");
+        var deciding = List(Status).Select(one => $"{one.Name} {one.FormatRatio()}");
         return Failure is not null ? $"the cost of {subject} was not measured: {Failure}" : Status switch
         {
             BudgetStatus.Exceeded => $"{subject} slows the node down beyond the budget: ",
             BudgetStatus.Kept => $"{subject} keeps every budget: ",
+            _ when List(BudgetStatus.Kept) is [_, ..] kept =>
+                $"{subject} keeps the budgets of {Name(kept)}; too noisy to judge: ",
             _ => $"too noisy to judge whether {subject} stays within its budget: ",
         } + string.Join(", ", deciding);
     }
@@ -87,4 +93,8 @@ internal sealed record CostReport(string Baseline, string Candidate, DateTimeOff
     internal static CostReport? Parse(string json) => JsonSerializer.Deserialize<CostReport>(json, Json);
 
     internal string ToJson() => JsonSerializer.Serialize(this, Json);
+
+    private static string Name(List<CostRatio> ratios) => string.Join(", ", ratios.Select(ratio => ratio.Name));
+
+    private List<CostRatio> List(BudgetStatus status) => [.. Ratios.Where(ratio => ratio.Status == status)];
 }

@@ -27,6 +27,16 @@ internal sealed class CampaignCostTests
     public void An_interval_that_includes_the_budget_is_called_noisy() =>
         Assert.That(Measured(0.5, 1.5).Describe(), Does.StartWith("too noisy to judge").And.EndWith("(0.50-1.50)"));
 
+    [Test]
+    public void One_noisy_measure_does_not_hide_those_that_were_decided()
+    {
+        var kept = Measured(0.95, 1.05);
+        var cost = kept with { Ratios = kept.Ratios.Add(Measured(0.5, 1.5).Ratios[0] with { Name = "write-p99" }) };
+
+        Assert.That(CampaignHeadline.Of(Finish(cost)), Does.Contain("within 1 of 2 budgets (too noisy: write-p99)"));
+        Assert.That(cost.Describe(), Does.Contain("budgets of write-throughput; too noisy to judge: write-p99"));
+    }
+
     [TestCase(false, Verdict.Valid)]
     [TestCase(true, Verdict.Unknown)]
     public void A_measurement_that_failed_is_shown_and_counts_if_the_candidate_is_suspect(bool suspect, Verdict verdict)

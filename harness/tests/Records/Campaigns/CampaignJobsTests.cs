@@ -42,6 +42,34 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
     }
 
     [Test]
+    public async Task Beside_other_work_the_shortest_runs_go_one_at_a_time_and_repeats_wait()
+    {
+        var other = new TaskCompletionSource();
+        var running = RunAsync(other.Task, CancellationToken.None);
+
+        await EndAsync(("c", Verdict.Unknown), ("b", Verdict.Valid), ("a", Verdict.Valid));
+        await VerdictsOf("c").Writer.WriteAsync(Verdict.Valid);
+        _events.Add("alone");
+        other.SetResult();
+
+        Assert.That((await running).Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(_events, Is.EqualTo(["+c", "-c", "+b", "-b", "+a", "-a", "alone", "+c", "-c"]));
+    }
+
+    [Test]
+    public async Task When_the_other_work_ends_the_free_job_starts_at_once()
+    {
+        var other = new TaskCompletionSource();
+        var running = RunAsync(other.Task, CancellationToken.None);
+
+        other.SetResult();
+        await EndAsync(("a", Verdict.Valid), ("b", Verdict.Valid), ("c", Verdict.Valid));
+
+        await running;
+        Assert.That(_events, Is.EqualTo(["+c", "+a", "-a", "+b", "-b", "-c"]));
+    }
+
+    [Test]
     public async Task A_stop_abandons_every_running_run_and_keeps_the_finished_ones()
     {
         using var stop = new CancellationTokenSource();
@@ -73,14 +101,21 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
         }
     }
 
-    private async Task<CampaignResult> RunAsync(CancellationToken stop)
+    private Task<CampaignResult> RunAsync(CancellationToken stop) => RunAsync(Task.CompletedTask, stop);
+
+    private async Task<CampaignResult> RunAsync(Task earlier, CancellationToken stop)
     {
         var campaign = new Campaign(
             "gate",
             IsComplete: true,
             [CampaignSample.Run("c", 10), CampaignSample.Run("a", 30), CampaignSample.Run("b", 20)]);
         using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
-        var runner = new CampaignRunner(CarryOutAsync, journal, this, new ManualTime()) { Jobs = 2 };
+        var runner = new CampaignRunner(CarryOutAsync, journal, this, new ManualTime())
+        {
+            Jobs = 2,
+            JobsBeside = 1,
+            Earlier = earlier,
+        };
         return await runner.RunAsync(campaign, Timeout.InfiniteTimeSpan, stop);
     }
 

@@ -23,6 +23,9 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 
     public TimeSpan Duration => request.ExpectedDuration;
 
+    /// <inheritdoc cref="LifeSession.LeavesRoom"/>
+    public bool LeavesRoom => LifeSession.LeavesRoom(request);
+
     /// <summary>
     /// Returns the settings with which the campaign compares two clusters' responses, whichever shard runs the
     /// comparison; null for none.
@@ -38,6 +41,9 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             FindRequests = new ReproFiles(order.KnownIssues).FindRequests,
         });
 
+    public bool IsShortenedBy(string baseFolder) =>
+        File.Exists(TwinSetup.GetResponseCachePath(request with { BaseFolder = baseFolder }));
+
     public async Task RunAsync(StageContext context)
     {
         // A resumed campaign has the same node, but may have another base or other approvals.
@@ -46,6 +52,14 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
                 ? kept
                 : await CompareAsync(context);
+        if (context.HasFailedFast && report.Verdict == Verdict.Unknown)
+        {
+            // A run beside it has failed, so the missing result needs no attention.
+            AnswersResult.Delete(context.Folder.Root);
+            context.IsSkipped = true;
+            return;
+        }
+
         context.HasFailed |= report.Verdict == Verdict.Invalid;
         await context.Output.WriteLineAsync($"{report.Describe()}\n");
     }
@@ -62,13 +76,12 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
         var unfinished = request.BeginReport() with { Doubts = ["it was interrupted"] };
         unfinished.Write(folder);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
         try
         {
-            end.Token.ThrowIfCancellationRequested();
+            context.Stop.ThrowIfCancellationRequested();
             await using var progress = context.Announce($"comparing {Name} with the base");
             var stored = request.Base is not null && order.Against is { } against
-                ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, end.Token))
+                ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, context.Stop))
                 : null;
             var asked = request with
             {
@@ -78,7 +91,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 Warnings = context.Output,
                 Progress = line => context.Activity = line,
             };
-            var report = await TwinSession.RunAsync(asked, folder, context.Details, end.Token);
+            var report = await TwinSession.RunAsync(asked, folder, context.Details, context.Stop);
             if (order.Kind.IsAboutChange)
                 PrintFailures(report, context.Output);
             return report;
@@ -87,7 +100,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException
             or DeadlineException)
         {
-            if (!end.IsCancellationRequested)
+            if (!context.Stop.IsCancellationRequested)
                 unfinished = unfinished with { Doubts = [ErrorLine.Of(failure.Message)] };
             unfinished.Write(folder);
             return unfinished;
@@ -103,8 +116,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 PrintFailures(unfinished, context.Output);
             }
 
-            if (order.FailsFast && unfinished.Verdict == Verdict.Invalid)
-                end.Cancel();
+            context.HasFailed |= unfinished.Verdict == Verdict.Invalid;
         }
     }
 

@@ -9,16 +9,16 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Formats a campaign's planned runs, stages and estimated duration.</summary>
 internal static class CampaignPreview
 {
-    /// <param name="finished">The attempts completed before resuming.</param>
-    public static string Summarize(
-        CampaignOrder order, List<ICampaignStage> stages, IEnumerable<CampaignEntry> finished)
+    /// <param name="isStored">Whether the times count on the base's stored answers.</param>
+    public static string Summarize(CampaignOrder order, List<StageTime> stages, bool isStored)
     {
-        var times = stages.ConvertAll(stage =>
-            (stage.Name, Time: stage is RunsStage ? CampaignEstimate.EstimateRuns(order, finished) : stage.Duration));
-        var minutes = (long)Math.Ceiling(times.Sum(stage => stage.Time.TotalMinutes));
-        var parts = times.Select(stage => stage.Time == TimeSpan.Zero
+        var total = stages.Sum(stage => stage.Time.TotalMinutes);
+        var minutes = (total < 10 ? Math.Ceiling(2 * total) / 2 : Math.Ceiling(total))
+            .ToString(CultureInfo.InvariantCulture);
+        var parts = stages.Select(stage => stage.Time == TimeSpan.Zero
             ? $"{stage.Name} only if needed"
-            : string.Create(CultureInfo.InvariantCulture, $"{stage.Name} {stage.Time.TotalMinutes:0.#} min"));
+            : string.Create(CultureInfo.InvariantCulture,
+                $"{stage.Name} {stage.Time.TotalMinutes:0.#} min{(stage.IsBeside ? " more" : "")}"));
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan
             ? ""
@@ -32,7 +32,7 @@ internal static class CampaignPreview
             CampaignQuestion.Of(order.Campaign).Text,
             $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}, about {minutes} min in all{budget}",
             $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}",
-            $"time: {string.Join(", ", parts)}",
+            $"time: {string.Join(", ", parts)}{(isStored ? "; the base's answers are stored" : "")}",
             .. order.Subjects.Select(subject => $"{subject.Driver}"),
         ];
         if (!order.Added.IsEmpty)
@@ -43,7 +43,7 @@ internal static class CampaignPreview
     /// <summary>The output of <c>--dry-run</c>.</summary>
     public static string ListRuns(CampaignOrder order, List<ICampaignStage> stages) => string.Join('\n',
     [
-        Summarize(order, stages, []),
+        Summarize(order, new StageTimes(order, stages).Expect([]), isStored: false),
         .. order.Campaign.Runs.Select(
             run => PrintableText.Of($"  {run.Id} (about {(int)CampaignTimes.Usual(run.Plan).TotalSeconds} s)")),
         .. order.Campaign.Skipped.Select(one => PrintableText.Of($"  not here: {one.Run.Id}: {one.Reason.Why}")),

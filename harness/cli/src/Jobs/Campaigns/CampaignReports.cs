@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Points;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -37,7 +38,8 @@ internal static class CampaignReports
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
 
         // In a merge, a run that executed but lost its files also has no verdict.
-        return result.IsFailure && result.Final.All(outcome => outcome.Entry.Folder is null)
+        return result is { IsFailure: true, Verdict: not Verdict.Invalid }
+            && result.Final.All(outcome => outcome.Entry.Folder is null)
             ? ExitCode.Failure
             : ExitCode.Of(result.Verdict);
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -48,7 +49,9 @@ internal static class CampaignSession
         }
 
         using var journal = new Journal<CampaignEntry>(folder.Journal);
-        await output.WriteLineAsync(CampaignPreview.Summarize(order, stages, journal.Entries));
+        var times = await StageTimes.FindAsync(order, stages, signals.Stop);
+        var expected = times.Expect(journal.Entries);
+        await output.WriteLineAsync(CampaignPreview.Summarize(order, expected, times.IsStored));
         await output.WriteLineAsync(folder.IsResumed
             ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far"
             : $"folder {folder.Root}");
@@ -63,19 +66,25 @@ internal static class CampaignSession
         if (order.Against is null)
             ComparisonFile.WriteAll(folder.Root, []);
 
-        var context = new StageContext(order, folder, output, signals) { Journal = journal, Runs = new(campaign, []) };
-        await context.RunAsync(stages);
-        ShardFile.Write(folder, context.Runs.Campaign, order.Shard, shared);
+        using var runner = new StageRunner(order, folder, output, signals)
+        {
+            Journal = journal,
+            Runs = new(campaign, []),
+        };
+        var took = await runner.RunAsync(stages, expected);
+        ShardFile.Write(folder, runner.Runs.Campaign, order.Shard, shared);
         var coverage = await CampaignCoverage.WriteAsync(order.Store, campaign, folder, output, signals.Stop);
         if (order.Points is { } targets)
-            coverage = coverage.Add(new DirectedRuns(order, targets, folder).WriteReports(context.Runs).Describe());
-        var result = context.Runs.WithComparisons(folder) with { CodeCoverage = coverage, Baseline = order.Baseline };
+            coverage = coverage.Add(new DirectedRuns(order, targets, folder).WriteReports(runner.Runs).Describe());
+        var result = runner.Runs.WithComparisons(folder) with { CodeCoverage = coverage, Baseline = order.Baseline };
 
         // The folder stays open for resuming after an interruption or while required runs remain.
         var lacksRuns = result.LacksRuns || (campaign.NeedsEveryRun && result.Final.Any(run => run.Entry.GivenUp));
-        if (!signals.Stop.IsCancellationRequested && (!lacksRuns || (context.HasFailed && order.FailsFast)))
+        if (!signals.Stop.IsCancellationRequested && (!lacksRuns || (runner.HasFailed && order.FailsFast)))
         {
             folder.Close();
+            if (!folder.IsResumed && result.Verdict == Verdict.Valid)
+                times.Keep(took);
             CompressPassedRuns(result, output, signals.Stop);
         }
 

@@ -74,17 +74,18 @@ internal sealed class FixedBugsStage : ICampaignStage
         {
             var (issue, file) = sent[at];
             var share = (budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
-            var bug = context is { HasFailed: true, Order.FailsFast: true }
-                ? new FixedBug(issue.Id, "the campaign had already failed")
-                : Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context));
+            var bug = Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context));
+            if (bug.Verdict == Verdict.Unknown && context.HasFailedFast)
+                bug = new FixedBug(issue.Id, "the campaign had already failed");
             lock (_reporting)
             {
                 results[bug.Id] = bug;
                 context.Activity = $"{results.Count} of {_bugs.Count} tested";
-                context.HasFailed |= bug.Verdict == Verdict.Invalid;
                 foreach (var line in context.Stop.IsCancellationRequested ? [] : bug.ListLines().Take(1))
                     (bug.Fails ? context.Output : context.Details).WriteLine($"  {PrintableText.Of(line)}");
             }
+
+            context.HasFailed |= bug.Verdict == Verdict.Invalid;
         }
     }
 

@@ -17,6 +17,12 @@ internal interface ICampaignStage
     /// <summary>Whether a pull-request campaign skips this stage after a proven regression.</summary>
     bool IsSkippedAfterFailure => false;
 
+    /// <summary>Whether a pull request may start this stage together with the one before it.</summary>
+    bool MayStartBeside(ICampaignStage earlier) => false;
+
+    /// <summary>Whether this folder of the base's results spares the stage some work.</summary>
+    bool IsShortenedBy(string baseFolder) => false;
+
     /// <summary>Runs the stage. Also called after cancellation, to record the missing result.</summary>
     Task RunAsync(StageContext context);
 }

@@ -4,7 +4,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>The clock of <c>--budget</c>, which all rounds of a campaign's runs share.</summary>
 /// <param name="finished">The attempts before the campaign was resumed.</param>
-internal sealed class RunBudget(CampaignOrder order, IEnumerable<CampaignEntry> finished, TimeProvider time)
+/// <param name="earlier">The end of a stage beside the runs. The clock starts only then.</param>
+internal sealed class RunBudget(
+    CampaignOrder order, IEnumerable<CampaignEntry> finished, TimeProvider time, Task? earlier = null)
 {
     /// <summary>
     /// The least overtime of a campaign that starts runs until its budget ends. On a busy machine, its last runs would
@@ -12,10 +14,11 @@ internal sealed class RunBudget(CampaignOrder order, IEnumerable<CampaignEntry> 
     /// </summary>
     private static readonly TimeSpan MinOvertime = TimeSpan.FromMinutes(3);
 
-    private readonly long _began = time.GetTimestamp();
+    private readonly Task<long> _began = (earlier ?? Task.CompletedTask).ContinueWith(
+        _ => time.GetTimestamp(), default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
 
     /// <summary>The time spent before resuming. A campaign with fixed runs gets a new budget for those left.</summary>
-    private readonly TimeSpan _earlier =
+    private readonly TimeSpan _resumed =
         TimeSpan.FromSeconds(order.Campaign.FillsBudget ? finished.Sum(run => run.Seconds) / order.Jobs : 0);
 
     private bool IsLimited => order.Budget != Timeout.InfiniteTimeSpan;
@@ -32,5 +35,9 @@ internal sealed class RunBudget(CampaignOrder order, IEnumerable<CampaignEntry> 
             : TimeSpan.MaxValue;
     }
 
-    private TimeSpan Until(TimeSpan end) => new(Math.Max(0, (end - _earlier - time.GetElapsedTime(_began)).Ticks));
+    private TimeSpan Until(TimeSpan end)
+    {
+        var spent = _began.IsCompleted ? time.GetElapsedTime(_began.Result) : TimeSpan.Zero;
+        return new(Math.Max(0, (end - _resumed - spent).Ticks));
+    }
 }

@@ -18,14 +18,15 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
     public TimeSpan Limit =>
         order.Budget == Timeout.InfiniteTimeSpan ? order.Budget : (2 * order.Budget) + ICampaignStage.MaxOvertime;
 
+    public bool MayStartBeside(ICampaignStage earlier) => earlier is AnswersStage { LeavesRoom: true };
+
     public async Task RunAsync(StageContext context)
     {
         var (folder, campaign) = (context.Folder, context.Runs.Campaign);
-        var budget = new RunBudget(order, context.Journal.Entries, TimeProvider.System);
+        var budget = new RunBudget(order, context.Journal.Entries, TimeProvider.System, context.Earlier);
         var rare = new RareFindings(faults, context.Output) { Accepts = order.AcceptsRare };
         var (underWay, launcher) = (new RunUnderWay(folder), new RunLauncher(faults));
         var directed = order.Points is null ? null : new DirectedRuns(order, order.Points, folder);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
         await using var waiting = context.StartProgress(seconds: 60);
         context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
 
@@ -41,18 +42,16 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
             {
                 SharesBudget = true,
                 Jobs = CampaignJobs.Fit(order.Jobs, order.Store, context.Output),
+                Earlier = context.Earlier,
+                JobsBeside = order.JobsBeside,
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
-            }.RunAsync(planned, budget.FindLeft(share), end.Token);
+            }.RunAsync(planned, budget.FindLeft(share), context.Stop);
         }
 
         // A regression of a fixed bug fails even if the base shares it.
-        void Fail(CampaignOutcome run)
-        {
+        void Fail(CampaignOutcome run) =>
             context.HasFailed |= order.Against is null || run.Outcome.NewCauses.Any(cause => !cause.Unfixed.IsEmpty);
-            if (context.HasFailed && order.FailsFast)
-                end.Cancel();
-        }
 
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken stop)
         {

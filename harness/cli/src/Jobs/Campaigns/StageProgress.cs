@@ -5,14 +5,16 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Words how far a campaign's stage has got, and how long is left.</summary>
 /// <param name="stages">All stages of the campaign, in order.</param>
 /// <param name="at">The index of the current one.</param>
-internal sealed class StageProgress(IReadOnlyList<ICampaignStage> stages, int at)
+internal sealed class StageProgress(IReadOnlyList<StageTime> stages, int at)
 {
-    private readonly TimeSpan _expected = stages[at].Duration;
-    private readonly TimeSpan _later = stages.Skip(at + 1).Aggregate(TimeSpan.Zero, (sum, one) => sum + one.Duration);
+    private readonly TimeSpan _expected = stages[at].Time + (stages[at].IsBeside ? stages[at - 1].Time : default);
+    private readonly TimeSpan _later = stages.Skip(at + 1).Aggregate(TimeSpan.Zero, (sum, one) => sum + one.Time);
 
     /// <summary>Returns the stage's first line; null for a stage that has work only after a finding.</summary>
     public string? FormatStart() => _expected == TimeSpan.Zero ? null
-        : $"stage {at + 1} of {stages.Count}: {stages[at].Name}, about {Format(_expected)}"
+        : $"stage {at + 1} of {stages.Count}: {stages[at].Name}"
+            + (stages[at].IsBeside ? $", beside the {stages[at - 1].Name}" : "")
+            + $", about {Format(_expected)}"
             + (_later > TimeSpan.Zero ? $"; {Format(_expected + _later)} left in all" : "");
 
     /// <param name="activity">The stage's own last line of progress, if any.</param>

@@ -67,7 +67,7 @@ internal static class CampaignConclusion
         {
             var (left, details) = (problems.Count - index, item.ListDetails().ToList());
             if (index >= MinTitles && left > 1 && (lines.Count + 1 >= room || item.Tone < problems[0].Tone))
-                return [.. lines, $"... and {left} more in the report"];
+                return [.. lines, CountRest(problems[index..])];
             var isDetailed = index == 0
                 || (item.Tone == problems[0].Tone && lines.Count + details.Count + left <= room);
             var label = item.Label == CampaignProblems.Warning ? "Warning" : "Unknown";
@@ -76,6 +76,20 @@ internal static class CampaignConclusion
         }
 
         return lines;
+    }
+
+    private static string CountRest(List<ReportItem> rest)
+    {
+        var failures = rest.Count(item => item.Tone == Tone.Bad);
+        var warnings = rest.Count(item => item.Label == CampaignProblems.Warning);
+        var undecided = rest.Count - failures - warnings;
+        string?[] parts =
+        [
+            failures == 0 ? null : $"The report has {TextLayout.Count(failures, "more failure")}.",
+            warnings == 0 ? null : $"The report has {TextLayout.Count(warnings, "more warning")}.",
+            undecided == 0 ? null : $"{undecided} {(undecided == 1 ? "check has" : "checks have")} no result.",
+        ];
+        return string.Join(' ', parts.OfType<string>());
     }
 
     private static IEnumerable<string> Untested(CampaignResult result, bool listsAllowed)

@@ -1,7 +1,6 @@
 using System.Text.Json;
-using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-namespace Elastickv.Jepsen.Cli.Jobs.Series;
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 /// <summary>A best-effort JSON Lines cache that processes may share. Read and write errors are ignored.</summary>
 internal static class CacheFile
