@@ -32,7 +32,8 @@ known_issues = $(if $(shell test -e $(call text,KNOWN_ISSUES) && echo one),$(cal
 subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY) $(call option,--driver,DRIVER) $(call option,--image,IMAGE) \
   $(call option,--requests,REQUESTS) $(call option,--allow-program,ALLOW_PROGRAM) \
   $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
-  $(call option,--admin-binary,ADMIN_BINARY) $(call option,--settings-file,SETTINGS_FILE) $(call each,--setting,$(value SETTING)) \
+  $(call option,--admin-binary,ADMIN_BINARY) $(call option,--features,FEATURES) \
+  $(call option,--settings-file,SETTINGS_FILE) $(call each,--setting,$(value SETTING)) \
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
   $(known_issues) $(call each,--drop-known,$(value DROP_KNOWN)) \
   $(call switch,--accept-known,ACCEPT_KNOWN) $(call switch,--accept-rare,ACCEPT_RARE) $(call option,--store,STORE) $(call option,--archive,ARCHIVE) \

@@ -16,7 +16,8 @@ internal static class Remedies
         + "(docs/new-formats.md).";
 
     public const string UseOtherBuild =
-        "Test a build that has this feature, or choose a scenario or faults that do not need it.";
+        "If the build has this feature under another name, declare it (docs/features.md). Otherwise choose a scenario "
+        + "or faults that do not need it.";
 
     public const string RunDoctor = "Run the doctor command to see what this machine lacks.";
     public const string DropKnown = "The fault was left out because of a known issue. To inject it, give its id to --drop-known.";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
@@ -12,6 +13,13 @@ internal sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 {
     /// <summary>Whether the node accepts a second KEK to replace the first.</summary>
     public bool ReplacesKek { get; init; }
+
+    /// <summary>What to say if it does not.</summary>
+    public (string Reason, string Remedy) MissingKek { get; init; } =
+        FeatureSurvey.DescribeMissingKek(FeatureSet.None, ImmutableHashSet<string>.Empty);
+
+    /// <summary>The names under which the build is declared to have features.</summary>
+    public FeatureSet Features { get; init; } = FeatureSet.None;
 
     /// <summary>
     /// Whether the node can kill itself between two durable steps, a window that an external kill rarely hits.

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Testcontainers.Elastickv;
@@ -28,13 +29,16 @@ internal sealed class NodeCommandLine
 
     /// <param name="help">What the binary printed for <see cref="HelpArguments"/>.</param>
     /// <param name="resyncs">Whether <see cref="ResyncProbeArguments"/> gave exit code 0.</param>
-    public NodeCommandLine(string help, bool resyncs)
+    /// <param name="features">The declared features, whose flags then go by the suite's names; null for none.</param>
+    public NodeCommandLine(string help, bool resyncs, FeatureSet? features = null)
     {
-        _help = help;
-        Flags = ParseFlags(help);
+        (_help, features) = (help, features ?? FeatureSet.None);
+        Flags = features.ToUsualFlags(ParseFlags(help));
         Abilities = new NodeAbilities(resyncs, HasFlag(DefectFlag))
         {
             ReplacesKek = HasFlag(NextKekFlag),
+            MissingKek = FeatureSurvey.DescribeMissingKek(features, Flags),
+            Features = features,
             KillsItself = HasFlag(KillFlag),
             RotatesOnStartup = HasFlag(StartChange.RotateFlag),
             TakesKekUri = HasFlag(KekUriFlag),
@@ -103,8 +107,15 @@ internal sealed class NodeCommandLine
         }
     }
 
+    public NodeCommandLine Declare(FeatureSet features) => new(_help, Abilities.ResyncsSidecar, features);
+
     /// <summary>Returns the arguments for a node's first start and for every restart.</summary>
-    public ImmutableArray<string> Start(NodeSettings node)
+    public ImmutableArray<string> Start(NodeSettings node) => Abilities.Features.ToOwnArguments(ListUsual(node));
+
+    internal ImmutableArray<string> Start(NodeSettings node, StartChange change) => Abilities.Features.ToOwnArguments(
+        change.Apply(ListUsual(node), hasLearnerFlag: HasFlag(StartChange.LearnerFlag)));
+
+    private ImmutableArray<string> ListUsual(NodeSettings node)
     {
         var flags = new NodeFlags
         {
@@ -127,9 +138,6 @@ internal sealed class NodeCommandLine
             .Select(word => word.Replace("${files}", node.Tuning.FilesFolder, StringComparison.Ordinal));
         return [.. arguments, .. optional, .. node.ExtraArguments];
     }
-
-    internal ImmutableArray<string> Start(NodeSettings node, StartChange change) =>
-        change.Apply(Start(node), hasLearnerFlag: HasFlag(StartChange.LearnerFlag));
 
     /// <summary>Decides how a defect is planted: by the flag where the help lists it, else by a variable.</summary>
     /// <exception cref="ClusterException">The help lists the flag, but not this defect.</exception>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -14,11 +15,13 @@ internal sealed record NodeProfile
     /// <summary>How long an uncontended write through the leader takes.</summary>
     public TimeSpan WriteLatency { get; init; } = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>The admin calls that the node answered with gRPC Unimplemented, such as <c>RewrapDEKs</c>.</summary>
+    /// <summary>The admin calls that cannot be made, by the suite's names, such as <c>RewrapDEKs</c>.</summary>
     public ImmutableSortedSet<string> UnimplementedCalls { get; init; } = [];
 
     /// <summary>The flags that the node's <c>--help</c> lists, without dashes. Empty if it was not probed.</summary>
     public ImmutableSortedSet<string> Flags { get; init; } = [];
+
+    internal FeatureSurvey Features { get; init; } = FeatureSurvey.Empty;
 
     /// <summary>
     /// A timeout for a call that may go through Raft: <paramref name="least"/> for a fast node, and up to 30 s for one

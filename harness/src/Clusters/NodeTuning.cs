@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
@@ -48,6 +49,8 @@ internal sealed record NodeTuning
 
     /// <summary>The <see cref="AdminTool"/> that the user named; null to look for one.</summary>
     internal string? AdminBinary { get; init; }
+
+    internal FeatureSet Features { get; init; } = FeatureSet.None;
 
     /// <summary>Whether nodes start without encryption flags.</summary>
     public bool Unencrypted { get; init; }

@@ -28,6 +28,9 @@ internal static class PlanCoverage
         {
             FaultBeginStep { Fault: var fault } when FindAvoidance(plan.Settings, fault) is null =>
                 FindUnsupportedReason(fault, machine, node, profile),
+            RolloutStep { Action: RolloutAction.RetireStorage } =>
+                FindMissingCall(RolloutAction.RetireStorage, AdminCall.Retire, profile)
+                ?? FindMissingCall(RolloutAction.RetireStorage, AdminCall.Rewrite, profile),
             RolloutStep { Action: var action } when RolloutAction.OptionalCall(action) is { } call =>
                 FindMissingCall(action, call, profile),
             _ => null,
@@ -92,6 +95,6 @@ internal static class PlanCoverage
 
     private static Untested? FindMissingCall(string name, string call, NodeProfile profile) =>
         profile.UnimplementedCalls.Contains(call)
-            ? new Untested(UntestedReason.Unsupported, name, $"the node returns gRPC Unimplemented for {call}")
+            ? new Untested(UntestedReason.Unsupported, name, profile.Features.DescribeMissing(call))
             : null;
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
@@ -30,6 +31,7 @@ internal static class PlanLimits
         if (settings is { Unencrypted: true, KekService: not null })
             throw new PlanException("a key service needs encryption: leave out --kek-service or --no-encryption.");
         CheckNodeSettings(settings.NodeArgs, settings.NodeEnv);
+        CheckFeatures(settings.Features);
         foreach (var row in settings.NodeSettings)
             (row ?? throw new PlanException("an entry of node-settings is null; remove it.")).Validate();
         if (settings.Races.Any(file => file is null))
@@ -51,6 +53,19 @@ internal static class PlanLimits
             if (value is null || value.Contains('\0', StringComparison.Ordinal))
                 throw new PlanException(
                     $"the node environment variable {name} is null or contains a NUL character; use plain text.");
+        }
+    }
+
+    /// <exception cref="PlanException">A text is no declaration.</exception>
+    public static ImmutableArray<string> CheckFeatures(ImmutableArray<string> texts)
+    {
+        try
+        {
+            return [.. FeatureSet.Parse([.. texts.Select(text => text ?? "")]).Declared.Select(one => $"{one}")];
+        }
+        catch (FormatException mistake)
+        {
+            throw new PlanException($"--{FeatureSet.Key}: {mistake.Message}", mistake);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
@@ -82,6 +83,9 @@ internal sealed record PlanSettings
     /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
     public ImmutableSortedDictionary<string, string> NodeEnv { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
+    /// <summary>The <see cref="Declaration"/> of each feature that the build is said to have.</summary>
+    public ImmutableArray<string> Features { get; init; } = [];
+
     /// <summary>The optional settings that some or all nodes have.</summary>
     [JsonInclude]
     internal ImmutableArray<SettingRow> NodeSettings { get; init; } = [];
@@ -144,6 +148,7 @@ internal sealed record PlanSettings
         KekService = KekService,
         KekSeed = KekSeed,
         AdminBinary = AdminBinary,
+        Features = FeatureSet.Parse(Features),
         Optional = [.. NodeSettings.Select(row => new NodeOptions(row.Nodes, row.Args, row.Env))],
         Files = ImmutableSortedDictionary<string, string>.Empty.SetItems(NodeSettings.SelectMany(row => row.Files)),
         ExtraArguments = [.. Avoid.SelectMany(avoided => avoided.NodeArgs), .. NodeArgs],

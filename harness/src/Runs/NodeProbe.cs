@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Features;
+using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Runs;
 
@@ -20,7 +22,7 @@ internal static class NodeProbe
 
     /// <summary>The calls that a build may lack. None of them changes a cluster that has no keys.</summary>
     private static readonly ImmutableArray<string> OptionalCalls =
-        ["ResyncSidecar", "RewrapDEKs", "RewriteValues", "RetireDEK", "VerifyStore"];
+        ["ResyncSidecar", Feature.RewrapCall, Feature.RewriteCall, Feature.RetireCall, "VerifyStore"];
 
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
@@ -39,15 +41,31 @@ internal static class NodeProbe
         CancellationToken cancellationToken) =>
         ProbeAsync(cluster, control, new NodeTuning(), earlier: null, time, cancellationToken);
 
-    /// <summary>The admin calls that a running node answers with gRPC Unimplemented. A timeout proves nothing.</summary>
-    public static async Task<ImmutableSortedSet<string>> FindUnimplementedCallsAsync(
+    /// <summary>Finds a build's flags, calls and features, without timing it. A timeout proves nothing.</summary>
+    public static async Task<NodeProfile> SurveyAsync(
         ICluster cluster, IClusterControl control, CancellationToken cancellationToken)
     {
         if (cluster.Nodes.FirstOrDefault(node => node.State == NodeState.Running) is not { } node)
-            return [];
-        var implemented = await Task.WhenAll(
+            return new() { Flags = cluster.Flags };
+        var answers = await Task.WhenAll(
             OptionalCalls.Select(call => control.ImplementsAsync(node, call, LeaderLimit, cancellationToken)));
-        return OptionalCalls.Where((_, index) => !implemented[index]).ToImmutableSortedSet(StringComparer.Ordinal);
+        var implemented = OptionalCalls.Where((_, index) => answers[index]).ToList();
+        var survey = FeatureSurvey.Take(
+            cluster.Abilities.Features,
+            cluster.Flags,
+            [
+                .. implemented.Select(Feature.FindByCall).OfType<Feature>(),
+                .. await OfflineTools.ListAsync(cluster.Abilities, cancellationToken),
+            ],
+            await control.DescribeAsync(node, LeaderLimit, cancellationToken));
+        return new()
+        {
+            Flags = cluster.Flags,
+            UnimplementedCalls = OptionalCalls.Except(implemented, StringComparer.Ordinal)
+                .Concat(survey.Lacks.Keys.Select(feature => feature.Call).OfType<string>())
+                .ToImmutableSortedSet(StringComparer.Ordinal),
+            Features = survey,
+        };
     }
 
     /// <param name="tuning">How the nodes were started. A build may ignore its election timeout.</param>
@@ -59,11 +77,7 @@ internal static class NodeProbe
         var start = time.GetTimestamp();
         var leader = await control.FindLeaderAsync(LeaderLimit, cancellationToken);
         var firstElection = time.GetElapsedTime(start);
-        var profile = new NodeProfile
-        {
-            Flags = cluster.Flags,
-            UnimplementedCalls = await FindUnimplementedCallsAsync(cluster, control, cancellationToken),
-        };
+        var profile = await SurveyAsync(cluster, control, cancellationToken);
         if (leader is null)
             return profile;
         var latency = await TimeWritesAsync(control, leader, time, cancellationToken);

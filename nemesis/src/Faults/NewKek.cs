@@ -37,7 +37,7 @@ internal sealed record NewKek : NodeFault
 
     public override Obstacle? ObstacleIn(NodeAbilities node) => node.ReplacesKek
         ? null
-        : new Obstacle("the node's --help lists no flag for a second KEK", "use a build that supports KEK rotation");
+        : new Obstacle(node.MissingKek.Reason, node.MissingKek.Remedy);
 
     /// <summary>Whether the node restarts with only the new KEK instead of both.</summary>
     public bool Alone { get; init; }

@@ -90,7 +90,7 @@ internal sealed class KeyCalls(StepContext step)
     public async Task<(Prepared Send, KeyChangeCall? Change)> PrepareAsync(KeyCall call, ScriptedNode node)
     {
         var (stop, port) = (step.Stop, node.Ports[call.Group - 1]);
-        var admin = new EncryptionAdmin(port);
+        var (admin, operations) = (new EncryptionAdmin(port), step.Scripted.Operations(node));
         var sidecar = await node.ReadSidecarAsync(stop) ?? step.State.LastSidecar;
         var active = (call.IsOfRaft ? sidecar?.ActiveRaft : sidecar?.ActiveStorage) ?? 0;
         var who = KeyCall.ResolveNode(call.Who ?? (call.Verb == KeyVerb.Add ? "n2" : node.Id));
@@ -109,13 +109,19 @@ internal sealed class KeyCalls(StepContext step)
         return (timeout => call.Verb switch
         {
             KeyVerb.Register => DescribeAsync(admin.RegisterWriterAsync(call.Key ?? active, writer, timeout, stop)),
-            KeyVerb.Rewrap => DescribeAsync(admin.RewrapAsync(timeout, stop), reply => $"{reply.Rewrapped} keys"),
+            KeyVerb.Rewrap => AcceptAsync(operations.RewrapAsync(timeout, stop)),
             KeyVerb.Add => DescribeAsync(new RaftAdmin(port).AddLearnerAsync(who, absent[call.Port], timeout, stop)),
             KeyVerb.State => DescribeAsync(admin.GetSidecarStateAsync(timeout, stop)),
             KeyVerb.Resync => DescribeAsync(admin.ResyncSidecarAsync(writer.FullNodeId, timeout, stop), reply =>
                 $"epochs {string.Join(", ", reply.WriterRegistryForCaller.OrderBy(row => row.Key))}"),
-            _ => DescribeAsync(admin.RetireAsync(oldest ?? 0, timeout, stop)),
+            _ => AcceptAsync(operations.RetireAsync(call.Key ?? oldest ?? 0, timeout, stop)),
         }, null);
+    }
+
+    private static async Task<string> AcceptAsync(Task call)
+    {
+        await call;
+        return LifeOutcome.Accepted;
     }
 
     private static async Task<string> DescribeAsync<T>(Task<T> call, Func<T, string>? describe = null)

@@ -44,6 +44,10 @@ internal sealed class ScriptedCluster(ICluster cluster)
 
     private IEnumerable<INode> Running => cluster.Nodes.Where(node => node.State == NodeState.Running);
 
+    /// <summary>Returns the client for a node's rewraps, rewrites and retirements.</summary>
+    public FeatureCalls Operations(ScriptedNode node) =>
+        new(node.Node, node.Ports[0], cluster.Abilities.Features, TimeProvider.System) { Id = node.Id };
+
     /// <summary>Starts every node.</summary>
     /// <param name="name">The build, for the error.</param>
     /// <exception cref="ClusterException">One does not start.</exception>

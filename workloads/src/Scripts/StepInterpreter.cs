@@ -135,7 +135,7 @@ internal sealed class StepInterpreter(StepContext step)
 
     private Task RewriteAsync() => step.WaitAsync(async () =>
     {
-        var reply = await step.Subject.Encryption.RewriteAsync(step.Timeout, step.Stop);
+        var reply = await step.Scripted.Operations(step.Subject).RewriteAsync(rate: 0, step.Timeout, step.Stop);
         step.Outcome.Add(LifeOutcome.Answer, reply.Error is "" ? [] : [ErrorSignature.Of(reply.Error)]);
         return reply.Finished || reply.Error is not "" ? null : "the rewrite does not finish";
     });

@@ -105,7 +105,7 @@ internal sealed class TableSteps(ScriptedCluster cluster, LifeRunner runner, str
         var call = new Request(row.Method, Placeholders.Replace(row.Json, name => Fill(name, row.Group)));
         step.Reply = node.IsDown
             ? ReflectiveClient.FormatError("NotSent", "the node is down")
-            : await runner.Client.CallAsync(node.Ports[row.Group - 1], call, stop);
+            : await runner.Client.CallAsync(node.Ports[row.Group - 1], Rename(call), stop);
         if (node.IsDown || step.Reply is not { } answer)
             return;
         var administers = !AdminRow.IsRead(call) && call.Operation.Contains("Admin.", StringComparison.Ordinal);
@@ -146,6 +146,13 @@ internal sealed class TableSteps(ScriptedCluster cluster, LifeRunner runner, str
 
         async Task<bool> HasEndedAsync(CancellationToken token) =>
             node.State != NodeState.Running || await probe.HasLoggedHaltAsync(token);
+    }
+
+    /// <summary>Gives a call that has the suite's names those that are declared for the build.</summary>
+    private Request Rename(Request call)
+    {
+        var (method, json) = cluster.Cluster.Abilities.Features.ToOwnCall(call.Operation, call.Arguments);
+        return new(method, json);
     }
 
     private string Fill(string placeholder, int group)

@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Clusters.Schemas;
 using Elastickv.Proto;
 using Google.Protobuf;
 
@@ -106,9 +108,12 @@ internal sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClu
 
     public async Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken)
     {
+        var own = Feature.FindByCall(method) is { } feature
+            ? cluster.Abilities.Features[feature].FindMethod(Role.Call)!
+            : $"{Declaration.Service}.{method}";
         try
         {
-            await Client(node).CallAsync($"/EncryptionAdmin/{method}", new Empty(), Empty.Parser, limit, cancellationToken);
+            await Client(node).CallToEndAsync(own, [], limit, cancellationToken);
             return true;
         }
         catch (GrpcException exception)
@@ -164,15 +169,33 @@ internal sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClu
     public Task EnableRaftEnvelopeAsync(INode leader, WriterRegistryEntry proposer, TimeSpan limit, CancellationToken cancellationToken) =>
         Encryption(leader).EnableRaftEnvelopeAsync(proposer, limit, cancellationToken);
 
-    public Task RewrapAsync(INode leader, TimeSpan limit, CancellationToken cancellationToken) => Encryption(leader).RewrapAsync(limit, cancellationToken);
+    public Task RewrapAsync(INode leader, TimeSpan limit, CancellationToken cancellationToken) =>
+        Operations(leader).RewrapAsync(limit, cancellationToken);
 
-    public Task<RewriteValuesResponse> RewriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Encryption(node).RewriteAsync(limit, cancellationToken);
+    public Task<RewriteValuesResponse> RewriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
+        RewriteAsync(node, rowsPerSecond: 0, limit, cancellationToken);
 
-    Task<RewriteValuesResponse> IClusterControl.RewriteAsync(
+    public Task<RewriteValuesResponse> RewriteAsync(
         INode node, uint rowsPerSecond, TimeSpan limit, CancellationToken cancellationToken) =>
-        Encryption(node).RewriteAsync(new() { RowsPerSecond = rowsPerSecond }, limit, cancellationToken);
+        Operations(node).RewriteAsync(rowsPerSecond, limit, cancellationToken);
 
-    public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) => Encryption(leader).RetireAsync(key, limit, cancellationToken);
+    public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) =>
+        Operations(leader).RetireAsync(key, limit, cancellationToken);
+
+    public async Task<ProtoJson?> DescribeAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var (schema, reflection) = (new ProtoJson(), new ServerReflection(Client(node), limit));
+        try
+        {
+            foreach (var service in await reflection.ListServicesAsync(cancellationToken))
+                await reflection.DescribeAsync(service, schema, cancellationToken);
+            return schema;
+        }
+        catch (GrpcException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Returns a node's epoch for each key, from its capability report or else its sidecar.</summary>
     private async Task<IReadOnlyDictionary<uint, uint>> GetCurrentEpochsAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
@@ -205,6 +228,8 @@ internal sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClu
     }
 
     private EncryptionAdmin Encryption(INode node) => new(Client(node));
+
+    private FeatureCalls Operations(INode node) => new(node, Client(node), cluster.Abilities.Features, time);
 
     private GrpcClient Client(INode node) => new(node.GroupAdmins[Group - 1], time);
 }

@@ -88,24 +88,6 @@ internal sealed class EncryptionAdmin(GrpcClient client)
             limit,
             cancellationToken);
 
-    /// <summary>Wraps every data key under the next KEK, which every member must have.</summary>
-    public Task<RewrapDEKsResponse> RewrapAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        CallAsync("RewrapDEKs", new Empty(), RewrapDEKsResponse.Parser, limit, cancellationToken);
-
-    /// <summary>
-    /// Makes the node re-encrypt its old values under the active key, and returns its progress. Works on any node.
-    /// </summary>
-    public Task<RewriteValuesResponse> RewriteAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        RewriteAsync(new RewriteValuesRequest(), limit, cancellationToken);
-
-    internal Task<RewriteValuesResponse> RewriteAsync(
-        RewriteValuesRequest request, TimeSpan limit, CancellationToken cancellationToken) =>
-        CallAsync("RewriteValues", request, RewriteValuesResponse.Parser, limit, cancellationToken);
-
-    /// <summary>Retires a data key that no longer encrypts any data.</summary>
-    public Task<RetireDEKResponse> RetireAsync(uint dekId, TimeSpan limit, CancellationToken cancellationToken) =>
-        CallAsync("RetireDEK", new RetireDEKRequest { DekId = dekId }, RetireDEKResponse.Parser, limit, cancellationToken);
-
     /// <summary>
     /// Converts a report from an older reference node, which sends its extensions under field numbers that upstream now
     /// uses.

@@ -54,16 +54,29 @@ internal sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
 
     /// <summary>Sends one serialized message to a unary or streaming method, and returns the first response.</summary>
     /// <exception cref="GrpcException">Any answer but OK, no answer in time, or no connection.</exception>
-    internal async Task<byte[]> CallRawAsync(
-        string service, string name, byte[] request, TimeSpan timeout, CancellationToken cancellationToken)
+    internal Task<byte[]> CallRawAsync(
+        string service, string name, byte[] request, TimeSpan timeout, CancellationToken cancellationToken) =>
+        ReadAsync($"{service}.{name}", request, readsAll: false, timeout, cancellationToken);
+
+    /// <summary>Sends one serialized message to <c>Service.Method</c>, and returns the last response.</summary>
+    /// <exception cref="GrpcException">Any answer but OK, no answer in time, or no connection.</exception>
+    internal Task<byte[]> CallToEndAsync(string method, byte[] request, TimeSpan timeout, CancellationToken stop) =>
+        ReadAsync(method, request, readsAll: true, timeout, stop);
+
+    private async Task<byte[]> ReadAsync(
+        string path, byte[] request, bool readsAll, TimeSpan timeout, CancellationToken cancellationToken)
     {
+        var (service, name) = (path[..path.LastIndexOf('.')], path[(path.LastIndexOf('.') + 1)..]);
         var verbatim = Marshallers.Create<byte[]>(bytes => bytes, bytes => bytes);
         var method = new Method<byte[], byte[]>(MethodType.ServerStreaming, service, name, verbatim, verbatim);
         var options = new CallOptions(deadline: DateTime.UtcNow + timeout, cancellationToken: cancellationToken);
         try
         {
             using var call = _calls.AsyncServerStreamingCall(method, host: null, options, request);
-            return await call.ResponseStream.MoveNext(cancellationToken) ? call.ResponseStream.Current : [];
+            byte[]? last = null;
+            while ((readsAll || last is null) && await call.ResponseStream.MoveNext(cancellationToken))
+                last = call.ResponseStream.Current;
+            return last ?? [];
         }
         catch (RpcException e)
         {

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Clusters.Schemas;
 using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -64,6 +65,10 @@ internal interface IClusterControl
     /// a cluster without keys, which refuses every request that would change something.
     /// </summary>
     Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult(true);
+
+    /// <summary>Returns the methods that a node describes by gRPC reflection, or null if it does not answer.</summary>
+    Task<ProtoJson?> DescribeAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
+        Task.FromResult<ProtoJson?>(null);
 
     /// <summary>Writes a probe key and returns the latency, or null if the write was not acknowledged.</summary>
     Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<TimeSpan?>(null);

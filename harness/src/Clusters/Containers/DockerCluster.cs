@@ -151,7 +151,7 @@ internal sealed class DockerCluster : ICluster
         Directory.CreateDirectory(options.RunDirectory);
         var keks = options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"), options.Tuning.KekSeed);
         options.Say($"creating {options.NodeCount} nodes from {options.Image} on the Docker Engine at {engine.Address}, with a network, volumes and a toolbox for each node");
-        var probe = image.ProbeAsync(cancellationToken);
+        var probe = ProbeAsync(image, options, cancellationToken);
         // Only a defect makes the containers depend on the probe before their command lines are needed.
         var defect = options.Defect is null ? default : (await probe).RouteDefect(options.Defect, $"image {options.Image}");
         if (defect.Variable is not null)
@@ -217,6 +217,10 @@ internal sealed class DockerCluster : ICluster
         }
     }
 
+    private static async Task<NodeCommandLine> ProbeAsync(
+        NodeImage image, DockerClusterOptions options, CancellationToken stop) =>
+        (await image.ProbeAsync(stop)).Declare(options.Tuning.Features);
+
     private static NodeAbilities FindAbilities(
         DockerClusterOptions options, NodeCommandLine current, NodeCommandLine? previous, string? defect,
         PointTable? points) => current.Abilities.SharedWith((previous ?? current).Abilities) with
@@ -247,7 +251,7 @@ internal sealed class DockerCluster : ICluster
         if (options.PreviousImage is not { } name)
             return null;
         var image = await NodeImage.FindAsync(engine, labels, options with { Image = name }, time, cancellationToken);
-        var commandLine = await image.ProbeAsync(cancellationToken);
+        var commandLine = await ProbeAsync(image, options, cancellationToken);
         commandLine.Require(options.Tuning, $"image {name}");
         return (image.With(variables), commandLine);
     }

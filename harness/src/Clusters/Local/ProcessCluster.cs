@@ -134,7 +134,7 @@ internal sealed class ProcessCluster : ICluster
                 var program = NodeProgram.Find(binary, registry, environment, time);
                 var commandLine = await program.ProbeAsync(options.RunDirectory, cancellationToken);
                 commandLine.Require(options.Tuning, $"node binary {binary}");
-                return new ProcessBuild(program, commandLine);
+                return new ProcessBuild(program, commandLine.Declare(options.Tuning.Features));
             }
         }
         catch

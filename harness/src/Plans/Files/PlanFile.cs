@@ -51,7 +51,7 @@ internal static class PlanFile
     private static Plan WithFittingVersion(Plan plan) =>
         plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
             and { Groups: null, KekService: null, Upgrades: false, KeysInScope: false, Dense: false }
-            and { NodeSettings.IsEmpty: true, Races.IsEmpty: true }
+            and { NodeSettings.IsEmpty: true, Races.IsEmpty: true, Features.IsEmpty: true }
             ? plan
             : plan with { Version = Math.Max(plan.Version, Plan.CurrentVersion) };
 

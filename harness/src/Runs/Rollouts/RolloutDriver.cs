@@ -174,7 +174,12 @@ internal sealed class RolloutDriver(
             if (error == GrpcStatus.Unimplemented && IsUnimplementedFinal(leader, call.Action))
             {
                 LogIsClear |= call.Action == RolloutAction.EnableRaftEnvelope;
-                return new RolloutEnded(RolloutResult.Unsupported);
+                return new RolloutEnded(RolloutResult.Unsupported)
+                {
+                    Note = RolloutAction.OptionalCall(call.Action) is { } name
+                        ? Profile.Features.DescribeMissing(name)
+                        : null,
+                };
             }
 
             if (error == GrpcStatus.FailedPrecondition && (note.Contains(NeedsOneGroup, StringComparison.Ordinal)

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Schemas;
 using Elastickv.Proto;
 using Google.Protobuf;
-using Google.Protobuf.Reflection;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 
@@ -12,11 +12,6 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 /// </summary>
 internal sealed class ReflectiveClient
 {
-    private const string Reflection = "grpc.reflection.v1alpha.ServerReflection";
-
-    /// <summary>Field numbers of <c>reflection.proto</c>.</summary>
-    private const int FileContainingSymbol = 4, FileDescriptorResponse = 4, ListServices = 7, ServicesResponse = 6;
-
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     private readonly ProtoJson _schema = new();
@@ -62,25 +57,13 @@ internal sealed class ReflectiveClient
     /// <summary>Lists the gRPC methods known from the suite's descriptors and the server's reflection.</summary>
     public async Task<IEnumerable<string>> ListMethodsAsync(GrpcClient port, CancellationToken stop)
     {
-        var question = ProtoJson.Write(output =>
-        {
-            output.WriteTag(ListServices, WireFormat.WireType.LengthDelimited);
-            output.WriteString("*");
-        });
         try
         {
-            var answer = await port.CallRawAsync(Reflection, "ServerReflectionInfo", question, Timeout, stop);
-            var services = ProtoJson.ReadFields(ByteString.CopyFrom(answer))
-                .Where(one => one.Number == ServicesResponse)
-                .SelectMany(one => ProtoJson.ReadFields(one.Bytes ?? ByteString.Empty))
-                .SelectMany(one => ProtoJson.ReadFields(one.Bytes ?? ByteString.Empty))
-                .Select(name => name.Bytes?.ToStringUtf8()).OfType<string>();
-
             // elastickv serves Admin only with a flag, but has its descriptor anyway.
-            foreach (var service in services.Append("Admin"))
+            foreach (var service in (await new ServerReflection(port, Timeout).ListServicesAsync(stop)).Append("Admin"))
                 await DescribeAsync(port, service, stop);
         }
-        catch (Exception error) when (error is GrpcException or InvalidProtocolBufferException)
+        catch (GrpcException)
         {
             // What was described so far is all that is known.
         }
@@ -96,25 +79,7 @@ internal sealed class ReflectiveClient
     {
         if (_described.Contains(service))
             return;
-        var question = ProtoJson.Write(output =>
-        {
-            output.WriteTag(FileContainingSymbol, WireFormat.WireType.LengthDelimited);
-            output.WriteString(service);
-        });
-        try
-        {
-            var answer = await port.CallRawAsync(Reflection, "ServerReflectionInfo", question, Timeout, stop);
-            var files = ProtoJson.ReadFields(ByteString.CopyFrom(answer))
-                .Where(one => one.Number == FileDescriptorResponse)
-                .SelectMany(one => ProtoJson.ReadFields(one.Bytes ?? ByteString.Empty));
-            foreach (var file in files)
-                _schema.Add(FileDescriptorProto.Parser.ParseFrom(file.Bytes ?? ByteString.Empty));
-        }
-        catch (GrpcException error) when (error.Status is not (GrpcStatus.Unavailable or GrpcStatus.DeadlineExceeded))
-        {
-            // The build has no reflection.
-        }
-
+        await new ServerReflection(port, Timeout).DescribeAsync(service, _schema, stop);
         _described.Add(service);
     }
 }

@@ -47,7 +47,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 
     private Plan ReadPlan(ParseResult parsed, string file)
     {
-        foreach (var option in _random.All.Append(_requests))
+        foreach (var option in _random.All.Append(_requests).Where(one => one.Name != NodeSetupOptions.FeaturesOption))
         {
             if (ProjectOptions.IsOnCommandLine(parsed, option))
                 throw new BadInputException($"{option.Name} is already set by the plan {file}: leave it out, or edit the plan.");
@@ -56,6 +56,10 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         // The admin tool of a plan from another machine gives way to the project's, or the one beside the node.
         var plan = PlanFile.Read(file, faults);
         UserRaces.Check(plan.Settings.Races);
+
+        // Names belong to the build, which may have changed since the plan was stored.
+        if (parsed.GetValue<string[]>(NodeSetupOptions.FeaturesOption) is [_, ..] features)
+            plan = plan with { Settings = plan.Settings with { Features = PlanLimits.CheckFeatures([.. features]) } };
         return plan.Settings.AdminBinary is null || File.Exists(plan.Settings.AdminBinary)
             ? plan
             : plan with { Settings = plan.Settings with { AdminBinary = parsed.GetValue<string>("--admin-binary") } };

@@ -82,6 +82,7 @@ internal sealed class BaseResults(string key)
             settings.Defect,
             settings.NodeArgs,
             settings.NodeEnv,
+            settings.Features,
             request.KnownIssues.Accepts,
             request.KnownIssues.Issues,
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()

@@ -62,6 +62,7 @@ internal static class TwinSetup
             build.Driver,
             settings.Tuning,
             settings.KekService,
+            settings.Features,
             Settings = settings.NodeSettings.Concat(settings.UserSettings),
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
                 .Where(name => name.StartsWith("ELASTICKV_", StringComparison.Ordinal))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
@@ -20,6 +21,7 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new(DropKnown, ProjectValue.Texts, "--known-issues") { IsCumulative = true },
         new("reproductions", ProjectValue.Path),
         new("formats", ProjectValue.Path),
+        new(FeatureSet.Key, ProjectValue.Texts),
         new("requests", ProjectValue.Paths, "--plan"),
         new("scenarios", ProjectValue.Paths, "--no-scenarios") { Scope = ProjectScope.NightlyAndGate },
         new("allow-program", ProjectValue.Paths),

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -10,6 +11,8 @@ namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 /// <summary>The options that change how every node is started.</summary>
 internal sealed class NodeSetupOptions : SettingOptions
 {
+    public const string FeaturesOption = $"--{FeatureSet.Key}";
+
     public NodeSetupOptions()
     {
         Add<string>(
@@ -26,6 +29,11 @@ internal sealed class NodeSetupOptions : SettingOptions
             "Sets NAME=VALUE in every node's environment. Can be repeated. "
             + "It is stored in the plan, so give no secrets.",
             (settings, texts) => settings with { NodeEnv = settings.NodeEnv.SetItems(texts.Select(ParseVariable)) });
+        Add<string[]>(
+            FeaturesOption,
+            "Declares that the build has an operation, and under which names, as in \"retire call=RetireKey\". "
+            + "Can be repeated.",
+            (settings, texts) => settings with { Features = PlanLimits.CheckFeatures([.. texts]) });
         Add<string>(
             "--settings-file",
             "A JSON list of your own optional settings, which --setting can name and swarm plans draw.",

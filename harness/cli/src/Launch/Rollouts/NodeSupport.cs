@@ -87,7 +87,6 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
         var control = new ClusterControl(cluster, TimeProvider.System);
         if (settings.ElectionTimeout is not null && cluster.Nodes.All(node => node.State == NodeState.Running))
             return await NodeProbe.ProbeAsync(cluster, control, TimeProvider.System, stop);
-        var missing = await NodeProbe.FindUnimplementedCallsAsync(cluster, control, stop);
-        return new NodeProfile { UnimplementedCalls = missing, Flags = cluster.Flags };
+        return await NodeProbe.SurveyAsync(cluster, control, stop);
     }
 }

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Clusters.Schemas;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;

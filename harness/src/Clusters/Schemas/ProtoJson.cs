@@ -6,7 +6,7 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using FieldKind = Google.Protobuf.Reflection.FieldDescriptorProto.Types.Type;
 
-namespace Elastickv.Jepsen.Workloads.Requests.Admin;
+namespace Elastickv.Jepsen.Harness.Clusters.Schemas;
 
 /// <summary>
 /// Converts between JSON and messages that only a descriptor defines, which Google.Protobuf cannot do. Bytes are base64
@@ -17,6 +17,7 @@ internal sealed class ProtoJson
     private const string Quoted = "$reply";
 
     private readonly Dictionary<string, DescriptorProto> _messages = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, EnumDescriptorProto> _enums = new(StringComparer.Ordinal);
 
     /// <summary>The methods, as <c>Service.Method</c>.</summary>
     public Dictionary<string, MethodDescriptorProto> Methods { get; } = new(StringComparer.Ordinal);
@@ -52,13 +53,18 @@ internal sealed class ProtoJson
     public void Add(FileDescriptorProto file)
     {
         var scope = file.Package is "" ? "" : $".{file.Package}";
-        AddMessages(scope, file.MessageType);
+        AddTypes(scope, file.MessageType, file.EnumType);
         foreach (var service in file.Service)
         {
             foreach (var method in service.Method)
                 Methods[$"{scope}.{service.Name}.{method.Name}"[1..]] = method;
         }
     }
+
+    public IEnumerable<FieldDescriptorProto> ListFields(string type) => _messages.GetValueOrDefault(type)?.Field ?? [];
+
+    /// <summary>Lists the values of an enum; none for any other type.</summary>
+    public IEnumerable<EnumValueDescriptorProto> ListValues(string type) => _enums.GetValueOrDefault(type)?.Value ?? [];
 
     /// <exception cref="FormatException">The JSON does not fit the type.</exception>
     public byte[] Encode(string type, JsonNode? json, bool isReply = false) => Write(output =>
@@ -172,12 +178,14 @@ internal sealed class ProtoJson
             throw new FormatException($"{member.Name} takes a whole number");
     }
 
-    private void AddMessages(string scope, IEnumerable<DescriptorProto> messages)
+    private void AddTypes(string scope, IEnumerable<DescriptorProto> messages, IEnumerable<EnumDescriptorProto> enums)
     {
+        foreach (var type in enums)
+            _enums[$"{scope}.{type.Name}"] = type;
         foreach (var message in messages)
         {
             _messages[$"{scope}.{message.Name}"] = message;
-            AddMessages($"{scope}.{message.Name}", message.NestedType);
+            AddTypes($"{scope}.{message.Name}", message.NestedType, message.EnumType);
         }
     }
 }

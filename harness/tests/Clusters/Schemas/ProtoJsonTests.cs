@@ -1,9 +1,9 @@
-using Elastickv.Jepsen.Workloads.Requests;
-using Elastickv.Jepsen.Workloads.Requests.Admin;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Clusters.Schemas;
 using Elastickv.Proto;
 using Google.Protobuf;
 
-namespace Elastickv.Jepsen.Workloads.Tests.Requests;
+namespace Elastickv.Jepsen.Harness.Tests.Clusters.Schemas;
 
 [TestFixture]
 internal sealed class ProtoJsonTests
@@ -19,7 +19,7 @@ internal sealed class ProtoJsonTests
             """;
 
         Assert.That(
-            Create().Encode(Bootstrap, ReplyJson.Parse(Json)),
+            Create().Encode(Bootstrap, JsonNode.Parse(Json)),
             Is.EqualTo(BootstrapEncryptionRequest.Parser.ParseJson(Json).ToByteArray()));
     }
 
@@ -27,7 +27,7 @@ internal sealed class ProtoJsonTests
     [TestCase("{\"raft_dek_id\":1.5}")]
     [TestCase("{\"writer_batch\":[1]}")]
     public void A_request_that_does_not_fit_is_refused(string json) =>
-        Assert.Throws<FormatException>(() => Create().Encode(Bootstrap, ReplyJson.Parse(json)));
+        Assert.Throws<FormatException>(() => Create().Encode(Bootstrap, JsonNode.Parse(json)));
 
     [Test]
     public void A_reply_keeps_its_maps_and_its_undeclared_fields()
@@ -36,7 +36,7 @@ internal sealed class ProtoJsonTests
         byte[] reply = [.. known.ToByteArray(), 15 << 3, 7];
 
         Assert.That(
-            ReplyJson.Format(Create().Decode(".SidecarStateReport", ByteString.CopyFrom(reply))),
+            Create().Decode(".SidecarStateReport", ByteString.CopyFrom(reply)).ToJsonString(),
             Is.EqualTo("""{"storage_envelope_active":true,"writer_registry_for_caller":{"1":0},"15":7}"""));
     }
 
