@@ -12,11 +12,12 @@ internal sealed partial class LifeEvidence
     private const int MaxFailures = 6;
 
     private readonly List<string> _failures = [], _logs = [];
+    private readonly OrderedDictionary<string, string> _timeouts = new(StringComparer.Ordinal);
 
     /// <summary>The lines to show, without anything that could be a key.</summary>
     public ImmutableArray<string> Lines =>
     [
-        .. _failures.Distinct(StringComparer.Ordinal).Take(MaxFailures).Concat(_logs)
+        .. _timeouts.Values.Concat(_failures.Distinct(StringComparer.Ordinal).Take(MaxFailures)).Concat(_logs)
             .Select(line => TwinDifference.Shorten(KeyLike.Replace(line, "(hidden)"))),
     ];
 
@@ -32,6 +33,9 @@ internal sealed partial class LifeEvidence
     private static partial Regex KeyLike { get; }
 
     public void AddFailure(string subject, string error) => _failures.Add($"{subject}: {error}");
+
+    /// <summary>Describes what a step has waited for in vain, unless that fact already has a description.</summary>
+    public void AddTimeout(string fact, string description) => _timeouts.TryAdd(fact, $"timed out: {description}");
 
     /// <summary>Adds lines that were stored.</summary>
     public void AddLines(IEnumerable<string> lines) => _logs.AddRange(lines);

@@ -79,7 +79,7 @@ internal sealed class LifeOutcome
         foreach (var answer in IsRefused ? this[Answer] : ImmutableHashSet<string>.Empty)
             Evidence.AddFailure(life.Step.Name, answer);
         foreach (var pending in this[Stuck])
-            Evidence.AddFailure("timed out", pending);
+            Evidence.AddTimeout(pending, pending);
 
         // How far a node got before an exit or a time-out is a race, and so is the request that noticed it.
         string[] kept = (HasExit, this[Stuck].Count > 0) switch

@@ -39,6 +39,9 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
     /// <summary>The last accepted bootstrap or rotation, which the step <c>repeat</c> sends again.</summary>
     public KeyChangeCall? LastCall { get; init; }
 
+    /// <summary>What each node has logged in the last step.</summary>
+    public ImmutableArray<ImmutableArray<string>> Logged { get; init; } = [];
+
     public DiskImage Subject => Images[^1];
 
     /// <summary>
@@ -52,6 +55,10 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
             : image;
 
     public LifeState At(int depth) => Life?.Depth > depth ? Parent!.At(depth) : this;
+
+    /// <summary>Lists what a node has logged in each step of this life.</summary>
+    public IEnumerable<(Life Step, ImmutableArray<string> Lines)> ListLog(int node) =>
+        Life is null ? [] : [.. Parent?.ListLog(node) ?? [], (Life, node < Logged.Length ? Logged[node] : [])];
 
     public LifeState WithSubject(DiskImage image) => this with { Images = Images.SetItem(Images.Length - 1, image) };
 

@@ -2,6 +2,7 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.Tampering;
@@ -46,13 +47,12 @@ internal sealed class LifeClient(StepContext step)
     /// <summary>Reads each acknowledged value from the node under test, by key and by scan.</summary>
     public async Task ReadAsync()
     {
-        var (port, byKind) = (step.Subject.Ports[0], step.State.Audit.Written.ToLookup(IsRaw));
+        var byKind = step.State.Audit.Written.ToLookup(IsRaw);
         foreach (var written in byKind[true])
         {
             var request = new RawGetRequest { Key = ByteString.CopyFromUtf8(written.Key) };
-            var call = port.CallAsync("/RawKV/RawGet", request, RawGetResponse.Parser, step.Timeout, step.Stop);
-            if (IsAnswered("RawGet", await AnswerAsync($"RawGet {written.Key}", call)))
-                Check(written, (await call).Value.Memory);
+            if (await CallAsync("RawGet", $"RawGet {written.Key}", request, RawGetResponse.Parser) is { } reply)
+                Check(written, reply.Value.Memory);
         }
 
         var range = new RawScanAtRequest
@@ -61,23 +61,30 @@ internal sealed class LifeClient(StepContext step)
             EndKey = ByteString.CopyFromUtf8($"{Raw}~"),
             Limit = 1000,
         };
-        var scan = port.CallAsync("/RawKV/RawScanAt", range, RawScanAtResponse.Parser, step.Timeout, step.Stop);
-        if (IsAnswered("RawScanAt", await AnswerAsync("RawScanAt", scan)))
+        if (await CallAsync("RawScanAt", "RawScanAt", range, RawScanAtResponse.Parser) is { } scan)
         {
-            var found = (await scan).Kv.ToLookup(one => one.Key.ToStringUtf8(), StringComparer.Ordinal);
+            var found = scan.Kv.ToLookup(one => one.Key.ToStringUtf8(), StringComparer.Ordinal);
             foreach (var written in byKind[true])
                 Check(written, found[written.Key].FirstOrDefault()?.Value.Memory ?? default);
         }
 
-        var commands = byKind[false].Select(written => RespCommand.Of("GET", written.Key)).ToList();
-        var replies = commands is [] ? [] : await step.Subject.SendAsync(commands, step.Timeout, step.Stop);
-        foreach (var (at, written) in byKind[false].Index())
+        var unread = byKind[false].ToList();
+        for (var tried = 1; unread is not []; tried++)
         {
-            var answer = replies is [] || replies[at].IsError
-                ? Fail($"GET {written.Key}", replies is [] ? null : replies[at].Text)
-                : LifeOutcome.Accepted;
-            if (IsAnswered("GET", answer))
-                Check(written, replies[at].Bytes);
+            var commands = unread.ConvertAll(written => RespCommand.Of("GET", written.Key));
+            var replies = await step.Subject.SendAsync(commands, step.Timeout, step.Stop);
+            var failed = new List<(Canary Written, ReadFailure Failure)>();
+            foreach (var (at, written) in unread.Index())
+            {
+                var error = replies is [] ? null : replies[at].Text;
+                if (replies is [] || replies[at].IsError)
+                    failed.Add((written, new(Fail($"GET {written.Key}", error), error ?? "")));
+                else
+                    Check(written, replies[at].Bytes);
+            }
+
+            var retries = await PrepareRetryAsync("GET", failed.ConvertAll(one => one.Failure), tried);
+            unread = retries ? failed.ConvertAll(one => one.Written) : [];
         }
     }
 
@@ -90,7 +97,7 @@ internal sealed class LifeClient(StepContext step)
         (string Name, byte[] Field)[] scans =
             [("a scan", []), ("a backward scan", [0x28, 1]), ("a key scan", [0x38, 1])];
         var port = step.Subject.Ports[0];
-        foreach (var (at, name) in EditedRows.Names.Index().TakeWhile(_ => step.Outcome[LifeOutcome.Stuck].Count == 0))
+        foreach (var (at, name) in EditedRows.Names.Index().TakeWhile(_ => !step.IsStalled))
         {
             var key = EditedRows.NameKey(at);
             var get = new RawGetRequest { Key = ByteString.CopyFromUtf8(key) };
@@ -171,18 +178,36 @@ internal sealed class LifeClient(StepContext step)
             step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
     }
 
-    /// <summary>Returns whether a read succeeded, and records any failure.</summary>
-    private bool IsAnswered(string name, string answer)
+    /// <summary>Sends a RawKV read. Returns null if it fails.</summary>
+    private async Task<T?> CallAsync<T>(string method, string name, IMessage request, MessageParser<T> parser)
+        where T : class, IMessage<T>
     {
-        if (answer == StepContext.NoAnswer)
-            step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
-        else if (answer != LifeOutcome.Accepted)
+        for (var tried = 1; ; tried++)
         {
-            step.Outcome.Add(LifeOutcome.Reads, $"{name} fails: {answer}");
-            step.Outcome.Add(LifeOutcome.Violations, LifeViolations.Unreadable);
+            var call = step.Subject.Ports[0].CallAsync($"/RawKV/{method}", request, parser, step.Timeout, step.Stop);
+            var answer = await AnswerAsync(name, call);
+            if (call.Exception?.InnerException is not GrpcException error)
+                return await call;
+            if (!await PrepareRetryAsync(method, [new(answer, $"{error.Status}: {error.Message}")], tried))
+                return null;
+        }
+    }
+
+    /// <summary>
+    /// Waits for a leader and returns true if these failures may pass. Otherwise records them, and returns false.
+    /// </summary>
+    private async Task<bool> PrepareRetryAsync(string name, List<ReadFailure> failures, int tried)
+    {
+        var isServing = step.CanServe && !step.IsStalled && !failures.Exists(failure => failure.IsTimeout);
+        if (tried < Tries && isServing && failures is not [] && failures.TrueForAll(failure => failure.MayPass))
+        {
+            await step.SleepAsync((tried - 1) * RetryMilliseconds);
+            await step.SettleAsync(awaitsRegistration: false);
+            return true;
         }
 
-        return answer == LifeOutcome.Accepted;
+        failures.ForEach(failure => failure.AddTo(step.Outcome, name, isServing));
+        return false;
     }
 
     private void Check(Canary written, ReadOnlyMemory<byte> read)

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// <summary>Builds a step's outcome from the subject's replies and disk.</summary>
 internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
 {
-    private const int KeptLogLines = 400, FirstSignalCode = 128;
+    private const int FirstSignalCode = 128;
 
     private readonly LifeOutcome _outcome = step.Outcome;
     private readonly LifeAudit _audit = step.State.Audit;
@@ -33,7 +33,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
                 await new LifeClient(step).ReadWithoutQuorumAsync();
             else if (step.Leader == subject && _audit.Written is not [])
                 await new LifeClient(step).ReadAsync();
-            else if (_outcome[LifeOutcome.Stuck].Count == 0 && disk.Rows is not [])
+            else if (!step.IsStalled && disk.Rows is not [])
             {
                 // A follower would forward reads to its leader, so its store is searched instead.
                 var lost = _audit.Written.Where(written => !disk.HasRow(written));
@@ -57,8 +57,9 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
 
         var output = string.Join('\n', subject.Exit?.Output ?? []);
         _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, output, _outcome.Evidence.AddFailure));
+        await step.TakeLogsAsync();
         if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0 || kind != TrialKind.First)
-            await KeepEvidenceAsync();
+            KeepEvidence();
         return _outcome;
     }
 
@@ -90,14 +91,15 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         ];
     }
 
-    private async Task KeepEvidenceAsync()
+    private void KeepEvidence()
     {
         List<DiskFile> files = [DiskFile.Of("kek", step.State.Keys.Kek.ToArray())];
-        foreach (var (node, image) in step.Nodes.Zip(step.State.Images).Where(one => one.First.IsInUse))
+        foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsInUse))
         {
-            var log = await node.Node.ReadLogTailAsync(KeptLogLines, step.Stop);
+            var (image, log) = (step.State.Images[at], step.State.ListLog(at).ToList());
+            var marked = log.SelectMany(one => one.Lines.Prepend($"==== step {one.Step.Depth}: {one.Step.LastStep}"));
             files.Add(
-                DiskFile.Of($"{node.Node.Id}/node.log", Encoding.UTF8.GetBytes(string.Join('\n', log.Append("")))));
+                DiskFile.Of($"{node.Node.Id}/node.log", Encoding.UTF8.GetBytes(string.Join('\n', marked.Append("")))));
             files.AddRange(image.Files.Select(file => file with { Path = $"{node.Node.Id}/{file.Path}" }));
 
             // The log of a node that has exited ends with a stack trace.
@@ -105,7 +107,8 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
                 node.Id,
                 node.Exit is { } exit
                     ? [ExitWatcher.ReadError(exit).Text]
-                    : node.SkipOldLines(log).TakeLast(LifeEvidence.LogLines));
+                    : log.Where(one => one.Step.Depth >= step.Life.LastStart.Depth)
+                        .SelectMany(one => one.Lines).TakeLast(LifeEvidence.LogLines));
         }
 
         _outcome.Files = [.. files];

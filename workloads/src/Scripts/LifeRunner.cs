@@ -19,11 +19,6 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
     private const long MaxStoredBytes = 6 << 20;
     private const int MaxStoredStates = 400;
 
-    /// <summary>
-    /// The timeouts for a healthy node and a damaged one. The latter is shorter, since the node may never recover.
-    /// </summary>
-    private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(10), DamagedTimeout = TimeSpan.FromSeconds(3);
-
     private readonly Dictionary<string, StepContext> _origins = new(StringComparer.Ordinal);
     private readonly List<ICluster> _clusters = [];
 
@@ -64,7 +59,7 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         {
             State = before.State with { Life = life },
             Stop = stop,
-            Timeout = UsualTimeout,
+            Timeout = StepTimeouts.Usual,
             Reply = TableSteps.Done,
         };
         IsCopyStale = true;
@@ -75,6 +70,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
     public async Task StopAsync(CancellationToken stop)
     {
         await Task.WhenAll((_running?.Nodes ?? []).Select(node => node.ResetAsync(stop)));
+
+        // The next start may belong to another life.
+        await Task.WhenAll((_running?.Nodes ?? []).Select(node => node.TakeLogAsync(stop)));
 
         // Each Raft log takes 64 MB or more of the temporary folder, and every start restores its own copy.
         foreach (var node in _running?.Nodes.Where(node => node.LocalSidecar is not null) ?? [])
@@ -124,11 +122,12 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
             {
                 State = (next.Step.Start is { } start ? state.Prepare(start, next) : state)
                     with
-                { Parent = state, Life = next },
+                { Parent = state, Life = next, Logged = [] },
                 Stop = stop,
-                Timeout = next.IsDamaged ? DamagedTimeout * (isReplay ? 2 : 1) : UsualTimeout,
+                Timeout = StepTimeouts.Choose(next, isReplay),
             };
             disk = await TakeAsync(_running, isRested: next == life && kind == TrialKind.Rested);
+            await _running.TakeLogsAsync();
             Store(state = _running.State);
         }
 
@@ -219,7 +218,7 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         {
             State = new([.. empty], new([cluster.Kek, cluster.NextKek]), scripted.Keys),
             Stop = stop,
-            Timeout = 4 * UsualTimeout,
+            Timeout = StepTimeouts.Long,
         };
         if (life.World == Life.Pair)
         {
@@ -230,7 +229,7 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
                 throw new ClusterException($"a leader and a learner cannot be started: {reason}");
 
             // A commit index reaches the log only with the next entry, and without it n1 would wait for an election.
-            await origin.Leader.SendAsync([RespCommand.Of("SET", ShardLayout.ProbeKey(1), "1")], UsualTimeout, stop);
+            await origin.Leader.SendAsync([RespCommand.Of("SET", ShardLayout.ProbeKey(1), "1")], origin.Timeout, stop);
             await origin.SettleAsync(awaitsRegistration: false);
             await CopyAsync(origin, stop);
             await StopAsync(stop);

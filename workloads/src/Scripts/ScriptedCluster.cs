@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// </summary>
 /// <remarks>
 /// There are two rules for settling. <see cref="SettleAsync"/> falls back on a timer if a build reports no registry,
-/// and serves tables. Lives poll <see cref="FindLagAsync"/> and <see cref="FindUnregisteredAsync"/>, and record what is
+/// and serves tables. Lives poll <see cref="FindLagAsync"/> and <see cref="Registrations"/>, and record what is
 /// still pending. Both hold elastickv's timing.
 /// </remarks>
 internal sealed class ScriptedCluster(ICluster cluster)
@@ -173,7 +173,7 @@ internal sealed class ScriptedCluster(ICluster cluster)
     }
 
     /// <summary>Says what keeps a running node from serving with the whole log applied; null if nothing does.</summary>
-    public async Task<string?> FindLagAsync(TimeSpan timeout, CancellationToken stop)
+    public async Task<PendingWait?> FindLagAsync(TimeSpan timeout, CancellationToken stop)
     {
         var running = Nodes.Where(node => node is { IsRunning: true, IsMember: true }).ToList();
         for (var group = 0; group < cluster.Groups; group++)
@@ -181,39 +181,27 @@ internal sealed class ScriptedCluster(ICluster cluster)
             var all = await Task.WhenAll(running.Select(node => node.FindStatusAsync(group, timeout, stop)));
             var at = Array.FindIndex(all, status => status?.State == Proto.RaftAdminState.Leader);
             if (at < 0)
-                return "no node leads";
+                return new("no node leads", "no node became the leader", string.Join(", ", running.Zip(all, Describe)));
             Leader = running[at];
-            if (!all.All(status => status?.LeaderId.Length > 0 && status.AppliedIndex >= all[at]!.LastLogIndex))
-                return "the node does not catch up";
+            var last = all[at]!.LastLogIndex;
+            var behind = Array.FindIndex(all, status => !(status?.LeaderId.Length > 0 && status.AppliedIndex >= last));
+            if (behind >= 0)
+            {
+                return new(
+                    "the node does not catch up",
+                    $"{running[behind].Id} did not catch up with entry {last} of group {group + 1}",
+                    Describe(running[behind], all[behind]));
+            }
         }
 
         var answers = await Task.WhenAll(running.Select(node => node.PingAsync(timeout, stop)));
-        return answers.Contains(false) ? "the Redis port does not answer" : null;
-    }
+        return Array.IndexOf(answers, false) is >= 0 and var silent
+            ? new("the Redis port does not answer", $"{running[silent].Id} did not answer PING on its Redis port")
+            : null;
 
-    /// <summary>Names a node that has not registered its epoch under the keys in use; null if there is none.</summary>
-    public async Task<string?> FindUnregisteredAsync(
-        IEnumerable<ScriptedNode> nodes, TimeSpan timeout, CancellationToken stop)
-    {
-        foreach (var node in nodes.Where(node => node.IsRunning))
-        {
-            if (await node.ReadSidecarAsync(stop) is not { } own)
-                continue;
-            var asking = Leader.Encryption.ResyncSidecarAsync(node.FullId, timeout, stop);
-
-            // A leader that cannot report its registry leaves nothing to wait for.
-            if (await StepContext.AnswerAsync(asking) != LifeOutcome.Accepted)
-                return null;
-            var known = (await asking).WriterRegistryForCaller;
-            if ((own.StorageEnvelopeActive && Lacks(own.ActiveStorage))
-                || (own.RaftCutover != 0 && Lacks(own.ActiveRaft)))
-                return $"{node.Id} does not register";
-
-            bool Lacks(uint key) =>
-                !known.TryGetValue(key, out var epoch) || epoch < own.Keys.GetValueOrDefault(key)?.LocalEpoch;
-        }
-
-        return null;
+        static string Describe(ScriptedNode node, Proto.RaftAdminStatusResponse? status) => status is null
+            ? $"{node.Id} reports no Raft status"
+            : $"{node.Id} is in the state {status.State}, and has applied entry {status.AppliedIndex}";
     }
 
     private static Task<bool> WaitAsync(Func<Task<bool>> isDone, TimeSpan timeout, CancellationToken stop)

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Proto;
 
@@ -21,10 +22,8 @@ internal sealed class ScriptedNode(INode node)
     private bool _hasAnswered;
     private StartChange? _flags = new();
 
-    /// <summary>
-    /// The last log line before the latest start. Lines can be equal, so it is found by its identity.
-    /// </summary>
-    private string? _lastOldLine;
+    /// <summary>The last log line that was taken. Lines can be equal, so it is found by its identity.</summary>
+    private string? _lastLine;
 
     public INode Node => node;
 
@@ -83,7 +82,6 @@ internal sealed class ScriptedNode(INode node)
             if (change != _flags)
                 await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
             restored?.Invoke();
-            _lastOldLine = await node.ReadLogTailAsync(1, stop) is [var line] ? line : null;
             await node.StartAsync(precedesLeader ? HeadStart : StartTimeout, stop);
             (Id, IsInUse, IsDown) = (change.Id ?? node.Id, true, false);
         }
@@ -137,9 +135,16 @@ internal sealed class ScriptedNode(INode node)
         return exchange is RespExchange.Answered answered ? answered.Replies : [];
     }
 
-    /// <summary>Leaves out the log lines of earlier starts, most of which belong to other lives.</summary>
-    public IEnumerable<string> SkipOldLines(IEnumerable<string> log) =>
-        log.Reverse().TakeWhile(line => !ReferenceEquals(line, _lastOldLine)).Reverse();
+    /// <summary>Returns the lines that the node has logged since the last call.</summary>
+    public async Task<ImmutableArray<string>> TakeLogAsync(CancellationToken stop)
+    {
+        var tail = await node.ReadLogTailAsync(LogFile.TailLines, stop);
+        var lines = tail.Reverse().TakeWhile(line => !ReferenceEquals(line, _lastLine)).Reverse().ToImmutableArray();
+
+        // All empty lines are one object.
+        _lastLine = lines.LastOrDefault(line => line is not "") ?? _lastLine;
+        return lines;
+    }
 
     /// <summary>Returns null if the sidecar is missing, invalid or no regular file.</summary>
     public async Task<Sidecar?> ReadSidecarAsync(CancellationToken stop)

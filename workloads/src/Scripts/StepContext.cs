@@ -29,7 +29,10 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
     public required CancellationToken Stop { get; init; }
 
     /// <summary>The timeout of each call and wait, shortened after the step's first timeout.</summary>
-    public required TimeSpan Timeout { get => Outcome[LifeOutcome.Stuck].Count > 0 ? ShortTimeout : field; init; }
+    public required TimeSpan Timeout { get => IsStalled ? ShortTimeout : field; init; }
+
+    /// <summary>Whether a call or a wait of this step has timed out.</summary>
+    public bool IsStalled => Outcome[LifeOutcome.Stuck].Count > 0;
 
     public LifeOutcome Outcome { get; } = new();
 
@@ -61,6 +64,9 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
     public static string Describe(GrpcException error) => error.Status switch
     {
         GrpcStatus.DeadlineExceeded or GrpcStatus.Canceled => NoAnswer,
+
+        // A server resets the stream when the deadline ends, which races with the client's own timer.
+        GrpcStatus.Unavailable when error.Message.Contains("reset the stream", StringComparison.Ordinal) => NoAnswer,
         GrpcStatus.Unimplemented => LifeOutcome.Unimplemented,
         _ => $"{error.Status}: {ErrorSignature.Of(error.Message)}",
     };
@@ -84,14 +90,21 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
 
     /// <summary>Polls until nothing is pending or a node has failed. A time-out is recorded in the outcome.</summary>
     /// <param name="findPending">Returns what has not happened yet, or null.</param>
-    public async Task WaitAsync(Func<Task<string?>> findPending)
+    public Task WaitAsync(Func<Task<string?>> findPending) =>
+        WaitAsync(async () => await findPending() is { } fact ? new PendingWait(fact, fact) : null);
+
+    /// <inheritdoc cref="WaitAsync(Func{Task{string}})"/>
+    public async Task WaitAsync(Func<Task<PendingWait?>> findPending)
     {
         var (began, timeout) = (TimeProvider.System.GetTimestamp(), Timeout);
         for (var pause = 4; CanServe && await findPending() is { } pending; pause += pause / 2)
         {
             if (TimeProvider.System.GetElapsedTime(began) > timeout)
             {
-                Outcome.Add(LifeOutcome.Stuck, Outcome[LifeOutcome.Stuck].Count == 0 ? [pending] : []);
+                if (IsStalled)
+                    return;
+                Outcome.Add(LifeOutcome.Stuck, pending.Fact);
+                Outcome.Evidence.AddTimeout(pending.Fact, pending.Describe(timeout));
                 return;
             }
 
@@ -106,11 +119,10 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
         await WaitAsync(FindLagAsync);
         if (!awaitsRegistration || State.Audit.Phases.Length < 2)
             return;
-        var encrypting = Nodes.Where(node => node != Subject || State.Flags.Without.IsEmpty);
-        await WaitAsync(() => cluster.FindUnregisteredAsync(encrypting, Timeout, Stop));
+        await WaitAsync(new Registrations(this).FindMissingAsync);
         await WaitAsync(FindLagAsync);
 
-        Task<string?> FindLagAsync() => cluster.FindLagAsync(Timeout, Stop);
+        Task<PendingWait?> FindLagAsync() => cluster.FindLagAsync(Timeout, Stop);
     }
 
     /// <summary>Waits for this long, or until a node has failed.</summary>
@@ -120,6 +132,14 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
         duration,
         TimeProvider.System,
         Stop);
+
+    /// <summary>Adds the nodes' new log lines to those of this step.</summary>
+    public async Task TakeLogsAsync()
+    {
+        var taken = await Task.WhenAll(Nodes.Select(node => node.TakeLogAsync(Stop)));
+        var all = State.Logged is [] ? taken : State.Logged.Zip(taken, (earlier, later) => earlier.AddRange(later));
+        State = State with { Logged = [.. all] };
+    }
 
     /// <summary>Records that the step cannot be taken with this build or driver.</summary>
     public void Lack(string what) => Outcome.Add(LifeOutcome.Answer, LifeOutcome.Unimplemented).Lacks = what;

@@ -86,12 +86,13 @@ internal static class LawfulErrors
     /// <summary>
     /// Returns the category of a node's error message, or null if it is unlisted or a decryption failure.
     /// </summary>
-    public static ErrorMeaning? Classify(string error, RunRecord run)
+    /// <param name="run">The run whose list adds to this table, if any.</param>
+    public static ErrorMeaning? Classify(string error, RunRecord? run = null)
     {
         if (DecryptionFailures.Matches(error))
             return null;
         var text = Unwrap(error);
-        return run.LawfulErrors.Concat(Rows)
+        return (run?.LawfulErrors ?? []).Concat(Rows)
             .Where(row => row.Pattern.IsMatch(text))
             .Select(row => (ErrorMeaning?)row.Meaning)
             .FirstOrDefault();

@@ -1,8 +1,10 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -96,6 +98,41 @@ internal sealed class LiveLifeTests
 
         Assert.That(outcome.Evidence.Lines, Has.One.Match("^RawGet r.3: .*key").And.Some.StartsWith("log of n1: "));
         Assert.That(outcome.Evidence.Lines, Has.One.Contains("serves Raft and gRPC"), "only the last start is quoted");
+    }
+
+    [Test]
+    public async Task A_kept_log_has_only_its_own_life_with_a_mark_at_each_step()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path, "lost-sidecar-accepted");
+        var trunk = Life.Parse("lone, bootstrap, enable-storage, write");
+        var refused = await runner.RunAsync(trunk.Then("restart wrong-kek"), TrialKind.First, default);
+
+        var outcome = await runner.RunAsync(trunk.Then("delete sidecar"), TrialKind.First, default);
+
+        var log = Encoding.UTF8.GetString(outcome.Files.Single(file => file.Path == "n1/node.log").ReadContent().Span);
+        Assert.That(log, Does.Not.Contain(refused.Errors.Single().Text));
+        Assert.That(
+            log.Split('\n').Where(line => line.StartsWith("====", StringComparison.Ordinal)
+                    || line.Contains("serves Raft and gRPC", StringComparison.Ordinal))
+                .Select(line => line[0] == '=' ? line["==== step ".Length..] : "started"),
+            Is.EqualTo(
+                ["0: lone", "started", "1: bootstrap", "2: enable-storage", "3: write", "4: delete sidecar", "started"]));
+    }
+
+    [Test]
+    public async Task A_limit_that_a_step_sets_is_no_shortage_of_the_machine()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path);
+        var limit = MachineResources.FileSize with { ReadFree = () => 1L << 40 };
+        using var watch = new ShortageWatch([limit], KernelCounters.Local);
+
+        var outcome = await runner.RunAsync(
+            Life.Parse("lone, bootstrap, write, stop, start disk-full"), TrialKind.First, CancellationToken.None);
+
+        Assert.That(outcome.Errors.Single().Text, Does.Contain("too large").IgnoreCase);
+        Assert.That(watch.Find(), Is.Null);
     }
 
     [Test]

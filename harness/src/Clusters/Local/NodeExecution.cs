@@ -11,10 +11,11 @@ internal sealed class NodeExecution
     private volatile bool _paused;
     private ProcessClock? _clock;
 
-    public NodeExecution(ChildProcess process, ExitOutput output)
+    /// <param name="isLimited">Whether the suite has set a limit on purpose, so that an exit shows no shortage.</param>
+    public NodeExecution(ChildProcess process, ExitOutput output, bool isLimited = false)
     {
         (_process, _output) = (process, output);
-        Ended = WatchAsync();
+        Ended = WatchAsync(isLimited);
     }
 
     public int Pid => _process.Pid;
@@ -120,10 +121,10 @@ internal sealed class NodeExecution
         }
     }
 
-    private async Task<NodeExit> WatchAsync()
+    private async Task<NodeExit> WatchAsync(bool isLimited)
     {
         var code = await _process.Exited;
-        if (!_requested)
+        if (!_requested && !isLimited)
             NodeProcesses.ReportExit(new CommandResult(code, string.Join('\n', _output.Lines)));
         return new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines }.StampIfUnrequested();
     }

@@ -68,7 +68,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             log.Append(line.Span);
             output.Add(Encoding.UTF8.GetString(line.Span));
         });
-        return new NodeExecution(process, output);
+        return new NodeExecution(process, output, isLimited: maxFileSize is not null);
     }
 
     /// <summary>Returns a copy with <c>GOCOVERDIR</c> set, unless the user has set it for the nodes.</summary>

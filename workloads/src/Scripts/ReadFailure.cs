@@ -1,0 +1,31 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Runs.Requests;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Workloads.Scripts;
+
+/// <summary>A read's failure, as an outcome names it and as the node has worded it.</summary>
+internal sealed record ReadFailure(string Answer, string Error)
+{
+    public bool IsTimeout => Answer == StepContext.NoAnswer || LawfulErrors.Classify(Error) == ErrorMeaning.Timeout;
+
+    /// <summary>Whether a correct node can give this error for a while, as during an election.</summary>
+    public bool MayPass => !IsTimeout && LawfulErrors.Classify(Error) is not null;
+
+    /// <summary>
+    /// Records a failure that was not retried, or has lasted. It is no loss of data if the node has not answered, or if
+    /// a node that is stalled or down has only said that it cannot serve.
+    /// </summary>
+    public void AddTo(LifeOutcome outcome, string request, bool isServing)
+    {
+        if (IsTimeout || (MayPass && !isServing))
+        {
+            outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
+            return;
+        }
+
+        outcome.Add(LifeOutcome.Reads, $"{request} fails: {Answer}");
+        outcome.Add(LifeOutcome.Violations, LifeViolations.Unreadable);
+    }
+}
