@@ -198,7 +198,7 @@ cost: build ## Check the cost of encryption, or of a change AGAINST its base; DU
 	  $(call option,--output,OUTPUT) $(call option,--defect,DEFECT) $(call switch,--no-encryption,NO_ENCRYPTION) \
 	  $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env))
 
-bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run and, if Chromium is installed, the web pages
+bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run, stored results and, if Chromium is installed, the web pages
 	@$(JEPSEN) bench node
 	@$(JEPSEN) bench scan
 	@$(JEPSEN) bench checkers
@@ -209,7 +209,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
 	@$(JEPSEN) bench second-check artifacts/bench/latest
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
-	@ELASTICKV_JEPSEN_PROGRAMS="$$PWD/artifacts/lib" dotnet test harness/cli/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~LifeMeasurement | grep '^  lives:\|^ *Failed' || true
+	@ELASTICKV_JEPSEN_PROGRAMS="$$PWD/artifacts/lib" dotnet test harness/cli/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter 'FullyQualifiedName~LifeMeasurement|FullyQualifiedName~StoreMeasurement' | grep '^  lives:\|^  stored:\|^ *Failed' || true
 	@dotnet test harness/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~ReadableDiskTests.Measure | grep '^  copy of\|^ *Failed\|^ *Skipped Measure' || true
 	@dotnet test harness/browser/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 
