@@ -25,21 +25,14 @@ internal static class CauseFinder
     /// Returns the causes of a run's violations, ordered by their first evidence. Without violations, returns the
     /// reasons why the run was inconclusive.
     /// </summary>
-    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results) => Find(run, results, RequestKind.Of);
-
-    /// <inheritdoc cref="Find(RunRecord, ImmutableArray{CheckResult})"/>
-    /// <param name="run">The run.</param>
-    /// <param name="results">The results of the run's checkers.</param>
     /// <param name="nameOf">Names the request that an invocation sends, such as <c>SCAN</c>.</param>
-    public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf) =>
-        Find(run, results, nameOf, _ => true);
-
-    /// <summary>
-    /// Returns the causes of a subset of a run's findings, including the logged halts that <c>includesHalt</c> selects.
-    /// </summary>
-    internal static ImmutableArray<Cause> Find(
-        RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf, Predicate<Finding> includesHalt)
+    /// <param name="includesHalt">Selects the logged halts that count as findings; null for all.</param>
+    public static ImmutableArray<Cause> Find(
+        RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string>? nameOf = null,
+        Predicate<Finding>? includesHalt = null)
     {
+        nameOf ??= RequestKind.Of;
+        includesHalt ??= _ => true;
         var clues = results
             .SelectMany(result => result.Findings.Select(finding =>
                 new Clue(run, result.Checker, finding, result.Verdict == Verdict.Invalid && !finding.IsDoubt)))

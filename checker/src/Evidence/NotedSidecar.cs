@@ -14,11 +14,6 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in runs that were stored before it was noted.</param>
 internal sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
 {
-    /// <summary>
-    /// Formats a sidecar's key ids, epochs and applied index, such as <c>n1: 1=3, 2=0; applied 365</c>.
-    /// </summary>
-    public static string Describe(string raftId, Sidecar sidecar) => SidecarObserved.Of(raftId, sidecar).Describe();
-
     /// <summary>Returns the sidecars recorded by timeline notes with the given name, in order.</summary>
     public static IEnumerable<NotedSidecar> In(IEnumerable<RunEvent> timeline, string note) => timeline
         .Where(happened => happened.Kind == RunEventKind.Note && happened.Name == note)

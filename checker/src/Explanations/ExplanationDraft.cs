@@ -15,12 +15,6 @@ internal static class ExplanationDraft
     private const int MinFindingLimit = 20;
 
     /// <summary>
-    /// Drafts the narrowest known-issue rules that cover a cause. Returns none if its list of findings is truncated.
-    /// </summary>
-    public static ImmutableArray<IssueExplanation> Create(Cause cause, ImmutableArray<RunEvent> timeline) =>
-        Create([new CauseOccurrence(cause, timeline)], _ => DraftBounds.Narrow);
-
-    /// <summary>
     /// Drafts known-issue rules that cover all occurrences of one bug. Returns none if it can be matched only by
     /// symptom.
     /// </summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
@@ -21,7 +22,7 @@ internal sealed class NotedSidecarTests
             Keys = ImmutableSortedDictionary<uint, SidecarKey>.Empty.Add(1, new(default, default, 3)).Add(2, new(default, default, 0)),
         };
 
-        Assert.That(NotedSidecar.Describe("n1", sidecar), Is.EqualTo("n1: 1=3, 2=0; applied 365"));
+        Assert.That(SidecarObserved.Of("n1", sidecar).Describe(), Is.EqualTo("n1: 1=3, 2=0; applied 365"));
     }
 
     [TestCase("n1: 1=3, 2=0; applied 365", "[1, 3] [2, 0]", 365UL)]

@@ -127,7 +127,8 @@ internal sealed class StaleReadsTests
         seen.Call(14.5, "n1", "read", "r", value: "2");
         later.Call(25, "n1", "read", "r", value: "2");
 
-        var draft = ExplanationDraft.Create(seen.Explain().Causes.Single(), seen.Run.Timeline);
+        var draft = ExplanationDraft.Create(
+            [new CauseOccurrence(seen.Explain().Causes.Single(), seen.Run.Timeline)], _ => DraftBounds.Narrow);
 
         Assert.That(
             (seen.Explain([.. draft]).Labels(), later.Explain([.. draft]).Labels()), Is.EqualTo(("known", "new")));

@@ -6,10 +6,6 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </summary>
 internal sealed class ClusterException : Exception
 {
-    public ClusterException()
-    {
-    }
-
     public ClusterException(string message)
         : base(message)
     {

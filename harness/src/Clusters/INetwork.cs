@@ -39,18 +39,6 @@ internal interface INetwork
     /// <summary>Resets (RST) every open connection between the two nodes, in both directions.</summary>
     Task ResetAsync(string from, string to, CancellationToken cancellationToken);
 
-    /// <summary>Resets all connections between two nodes and returns how many were reset.</summary>
-    async Task<long> ResetAndCountAsync(string from, string to, CancellationToken cancellationToken)
-    {
-        var before = Count();
-        await ResetAsync(from, to, cancellationToken);
-        return Count() - before;
-
-        long Count() => Traffic
-            .Where(link => (link.From, link.To) == (from, to) || (link.From, link.To) == (to, from))
-            .Sum(link => link.Reset);
-    }
-
     /// <summary>
     /// Isolates or reconnects a node for the suite's own purposes. Drivers do not treat this as a fault: it is not
     /// counted as blocked traffic, and healing a link does not end it.

@@ -6,10 +6,6 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// </summary>
 internal sealed class PlanException : Exception
 {
-    public PlanException()
-    {
-    }
-
     public PlanException(string message)
         : base(message)
     {

@@ -62,7 +62,7 @@ internal sealed class Runner
         _phases = new PhaseLog(_timeline);
         _history = new HistoryLog(setup.Clock, _phases, setup.Workload, setup.WriteHistory);
         _workarounds = RunWorkarounds.Create(setup.Plan, setup.Cluster, setup.Control, _timeline, setup.Time);
-        _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, _workarounds, setup.Time, () => _giveUp());
+        _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, setup.Time, () => _giveUp(), _workarounds);
         _sidecars = new SidecarArchive(setup.Control, setup.Clock);
         _clients = new RunClients(
             setup.Cluster,

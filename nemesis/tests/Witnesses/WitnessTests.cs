@@ -172,7 +172,7 @@ internal sealed class WitnessTests : IDisposable
             node.Calls.Count(call => call == "start") > 1 && model is KillAtStep))
             node.Die("kill switch");
         meanwhile?.Invoke();
-        await driver.EndAsync("f1", default);
+        await driver.EndAsync("f1", default, default);
         await Task.WhenAll(clients);
         return _events.All.Select(happened => happened.Data).OfType<FaultWitnessed>().Single();
     }

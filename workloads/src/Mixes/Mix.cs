@@ -52,14 +52,9 @@ internal sealed class Mix : IWorkload
     /// <param name="kinds">The workloads, at least one.</param>
     /// <param name="connect">Makes the connection of one process; it connects when it is first used.</param>
     /// <param name="form">The value padding, or null for bare canaries.</param>
-    public Mix(ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form = null)
-        : this(kinds, seed, connect, form, settings: null, keepsKeys: false)
-    {
-    }
-
-    internal Mix(
-        ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form,
-        PlanSettings? settings, bool keepsKeys)
+    public Mix(
+        ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form = null,
+        PlanSettings? settings = null, bool keepsKeys = false)
     {
         ArgumentOutOfRangeException.ThrowIfZero(kinds.Length);
         _codec = new CanaryCodec(seed);

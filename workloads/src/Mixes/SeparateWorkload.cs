@@ -8,8 +8,6 @@ internal abstract class SeparateWorkload : MixedWorkload
 {
     /// <summary>The timeout of each setup request.</summary>
     protected static readonly TimeSpan PrepareLimit = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan PreparePause = TimeSpan.FromMilliseconds(100);
-    private const int Attempts = 10;
 
     /// <summary>Returns the node's error if it reports the protocol as unsupported, otherwise null.</summary>
     internal virtual Task<string?> FindUnsupportedAsync(INode node, CancellationToken cancellationToken) =>
@@ -24,12 +22,4 @@ internal abstract class SeparateWorkload : MixedWorkload
     /// <summary>Creates a client for one process, which connects on first use.</summary>
     /// <param name="limit">The request timeout.</param>
     public abstract IClient Open(INode node, TimeSpan limit);
-
-    /// <summary>Tries a setup step up to ten times, and returns the last error or null.</summary>
-    /// <param name="prepare">One attempt, returning an error or null.</param>
-    protected static Task<string?> RepeatAsync(Func<Task<string?>> prepare, CancellationToken cancellationToken)
-    {
-        var asked = 0;
-        return Repeat.UntilAsync(_ => prepare(), error => error is null || ++asked == Attempts, PreparePause, Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
-    }
 }

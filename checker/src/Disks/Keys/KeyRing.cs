@@ -12,14 +12,10 @@ internal sealed class KeyRing : IDisposable
     private readonly List<KnownKey> _others = [];
     private byte[] _plaintext = new byte[4096];
 
-    /// <summary>Adds every key of a sidecar that opens under the KEK; where sidecars disagree about an id, each of its keys is tried.</summary>
-    public void Add(ReadOnlySpan<byte> kek, Sidecar sidecar)
-    {
-        var bytes = kek.ToArray();
-        Add(sidecar, wrapped => KeyWrap.Unwrap(bytes, wrapped.Span));
-    }
-
-    internal void Add(Sidecar sidecar, Func<ReadOnlyMemory<byte>, byte[]?> unwrap)
+    /// <summary>
+    /// Adds every key of a sidecar that can be unwrapped. Where sidecars disagree about an id, each key is tried.
+    /// </summary>
+    public void Add(Sidecar sidecar, Func<ReadOnlyMemory<byte>, byte[]?> unwrap)
     {
         foreach (var (id, key) in sidecar.Keys)
         {

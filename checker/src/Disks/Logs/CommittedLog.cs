@@ -31,9 +31,6 @@ internal sealed class CommittedLog
     /// <summary>The index up to which a node had certainly applied the log, or 0.</summary>
     public ulong AppliedBy(DiskImage image) => ProgressOf(image).Applied;
 
-    /// <summary>The index up to which a node certainly knew the log to be committed.</summary>
-    public ulong KnownTo(DiskImage image) => Math.Max(AppliedBy(image), ProgressOf(image).RecordedCommit);
-
     /// <summary>Checks whether any disk proves that the entry was committed.</summary>
     public bool IsCommitted(WalEntry entry) => _committed.Contains(entry.Index, entry.Term);
 

@@ -7,7 +7,8 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <param name="Key">The key that it is about; for a bootstrap, the storage key.</param>
 /// <param name="Index">The index in the reply.</param>
 [EventType("key-change-acknowledged")]
-internal sealed record KeyChangeAcknowledged(string Probe, EncryptionEntryKind Change, uint Key, ulong Index) : EventData
+internal sealed record KeyChangeAcknowledged(
+    string Probe, EncryptionEntryKind Change, uint Key, ulong Index) : EventData
 {
     public override string Describe() => $"{Change} with key {Key} at entry {Index}";
 }

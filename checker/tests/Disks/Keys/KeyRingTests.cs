@@ -14,8 +14,10 @@ internal sealed class KeyRingTests
     {
         var sidecar = ForgedSidecar.Of("n1").Sidecar;
         using var ring = new KeyRing();
-        ring.Add(Sketch.Run().Kek.Span, sidecar);
-        ring.Add(Sketch.Run().Kek.Span, sidecar with { Keys = sidecar.Keys.SetItem(1, sidecar.Keys[2]).SetItem(2, sidecar.Keys[3]) });
+        ring.Add(sidecar, wrapped => Sketch.Run().Unwrap(wrapped.Span));
+        ring.Add(
+            sidecar with { Keys = sidecar.Keys.SetItem(1, sidecar.Keys[2]).SetItem(2, sidecar.Keys[3]) },
+            wrapped => Sketch.Run().Unwrap(wrapped.Span));
 
         var isOpen = ring.TryOpen(ring.Find(1)!, new Envelope(Sealer.Envelope(Sketch.Key(bytesOf), 1, new byte[12], new byte[length], [])), [], out var plain);
 

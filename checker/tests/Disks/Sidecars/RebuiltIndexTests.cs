@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Sidecars;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
@@ -20,7 +21,8 @@ internal sealed class RebuiltIndexTests
         var sidecar = SidecarReader.Read(SidecarFile.Of(cluster[node].Image("final"))!, out _)!;
         if (noted is not null)
         {
-            var note = new RunEvent(1, RunEventKind.Note, RunNote.SidecarRebuilt, [noted], NotedSidecar.Describe(noted, sidecar));
+            var detail = SidecarObserved.Of(noted, sidecar).Describe();
+            var note = new RunEvent(1, RunEventKind.Note, RunNote.SidecarRebuilt, [noted], detail);
             run = run with { Timeline = [note, new RunEvent(2, RunEventKind.Healed, "", [], null)] };
         }
 

@@ -5,10 +5,6 @@ namespace Elastickv.Jepsen.Cli.Terminal;
 /// </summary>
 internal sealed class BadInputException : Exception
 {
-    public BadInputException()
-    {
-    }
-
     public BadInputException(string message)
         : base(message)
     {

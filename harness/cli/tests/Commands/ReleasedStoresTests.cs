@@ -15,6 +15,8 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 [Category("Recorded")]
 internal sealed class ReleasedStoresTests : IDisposable
 {
+    private static readonly string Fixtures = Path.Combine(Checkout.Root, "harness/cli/tests/Fixtures");
+
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
 
     private string Store => Path.Combine(_folder, "store");
@@ -36,6 +38,10 @@ internal sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-bdf70182-invalid", 1)]
     [TestCase("store-5b5d4c82-valid", 0)]
     [TestCase("store-19a4c090-invalid", 1)]
+    [TestCase("store-31a20aa8-valid", 0)]
+    [TestCase("store-31a20aa8-invalid", 1)]
+    [TestCase("store-b4cddc2c-valid", 0)]
+    [TestCase("store-b4cddc2c-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
@@ -48,6 +54,28 @@ internal sealed class ReleasedStoresTests : IDisposable
             Assert.That(judged.Code, Is.EqualTo(code), judged.Output + judged.Error);
             Assert.That(trends.Output, Does.StartWith("1 run ").And.Contains(code == 0 ? "1 valid" : "1 invalid"));
         });
+    }
+
+    [Test]
+    public async Task A_released_campaign_with_stages_is_merged_and_its_run_checked_again(
+        [Values("31a20aa8", "b4cddc2c")] string release)
+    {
+        await UnpackAsync($"store-{release}-valid");
+        var run = Directory.GetDirectories(Path.Combine(Store, "short"), "2*").Single();
+
+        var merged = await CommandLineRun.OfAsync("merge", Store, "--out", Path.Combine(_folder, "merged"));
+        var judged = await CommandLineRun.OfAsync("judge", run);
+
+        Assert.That((merged.Code, judged.Code), Is.EqualTo((0, 0)), merged.Error + judged.Error);
+        Assert.That(merged.Output, Does.Contain("1 valid"));
+    }
+
+    [Test]
+    public void The_last_release_has_a_store()
+    {
+        var commit = File.ReadLines(Path.Combine(Checkout.Root, "harness/packaging/releases")).Last().Split(' ')[1];
+
+        Assert.That(Directory.GetFiles(Fixtures, $"store-{commit[..7]}*"), Is.Not.Empty);
     }
 
     [Test]
@@ -216,6 +244,7 @@ internal sealed class ReleasedStoresTests : IDisposable
 
     private async Task UnpackAsync(string name) =>
         Assert.That(
-            await Checkout.RunAsync("tar", "-xzf", $"harness/cli/tests/Fixtures/{name}.tar.gz", "-C", _folder),
+            await Checkout.RunAsync(
+                "tar", "-xf", Directory.GetFiles(Fixtures, $"{name}.tar.*").Single(), "-C", _folder),
             Is.EqualTo((0, "")));
 }

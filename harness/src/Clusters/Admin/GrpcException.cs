@@ -6,22 +6,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// </summary>
 internal sealed class GrpcException : Exception
 {
-    public GrpcException()
-    {
-    }
-
-    public GrpcException(string message)
-        : base(message)
-    {
-    }
-
-    public GrpcException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-
     public GrpcException(GrpcStatus status, string message, Exception? innerException = null)
         : base(message, innerException) => Status = status;
 
-    public GrpcStatus Status { get; } = GrpcStatus.Unknown;
+    public GrpcStatus Status { get; }
 }

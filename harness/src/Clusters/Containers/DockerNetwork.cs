@@ -51,19 +51,10 @@ internal sealed class DockerNetwork : INetwork
             ? throw new NotSupportedException("the kernel has no netem: packets cannot be delayed")
             : Find(from).ChangeOutboundAsync(Find(to).Node, faults => faults with { Delay = delay, BytesPerSecond = bytesPerSecond }, cancellationToken);
 
-    public Task ResetAsync(string from, string to, CancellationToken cancellationToken) => ResetAndCountAsync(from, to, cancellationToken);
-
-    /// <summary>
-    /// Resets the connections between two nodes and returns their number. Resets both ends, since a partition may drop
-    /// the RST.
-    /// </summary>
-    public async Task<long> ResetAndCountAsync(string from, string to, CancellationToken cancellationToken)
-    {
-        var ended = await Task.WhenAll(
-            Find(from).ResetAsync(Find(to).Node, cancellationToken),
-            Find(to).ResetAsync(Find(from).Node, cancellationToken));
-        return ended[0].Union(ended[1]).Count;
-    }
+    /// <summary>Resets the connections between two nodes at both ends, since a partition may drop the RST.</summary>
+    public Task ResetAsync(string from, string to, CancellationToken cancellationToken) => Task.WhenAll(
+        Find(from).ResetAsync(Find(to).Node, cancellationToken),
+        Find(to).ResetAsync(Find(from).Node, cancellationToken));
 
     public Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken) =>
         Find(node).SetIsolatedAsync(isIsolated, cancellationToken);

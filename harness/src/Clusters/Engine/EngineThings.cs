@@ -45,8 +45,5 @@ internal sealed class EngineThings
     internal async Task<IList<VolumeResponse>> VolumesAsync(string label, CancellationToken cancellationToken) =>
         (await _docker.Volumes.ListAsync(new VolumesListParameters { Filters = EngineContainers.WithLabel(label) }, cancellationToken)).Volumes ?? [];
 
-    internal Task CreateVolumeAsync(string name, IDictionary<string, string> labels, CancellationToken cancellationToken) =>
-        _docker.Volumes.CreateAsync(new VolumesCreateParameters { Name = name, Labels = labels }, cancellationToken);
-
     internal Task RemoveVolumeAsync(string name, CancellationToken cancellationToken) => _docker.Volumes.RemoveAsync(name, force: true, cancellationToken);
 }

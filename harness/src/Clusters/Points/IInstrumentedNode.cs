@@ -1,9 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>
-/// A node that exposes instrumentation points. Separate from <see cref="INode"/>, because an internal member there
-/// would break dynamic proxies.
-/// </summary>
+/// <summary>A node that exposes instrumentation points.</summary>
 internal interface IInstrumentedNode
 {
     /// <summary>The node's instrumentation points; null if the build is not instrumented.</summary>

@@ -4,7 +4,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <param name="ObserveAsync">
 /// Performs the check, and may wait for a bounded time. Cancelled when the run's time is up.
 /// </param>
-internal sealed record Witness(WitnessMoment Moment, Func<FaultTrace, CancellationToken, Task<Observation>> ObserveAsync)
+internal sealed record Witness(
+    WitnessMoment Moment, Func<FaultTrace, CancellationToken, Task<Observation>> ObserveAsync)
 {
     public static Witness Of(WitnessMoment moment, Func<FaultTrace, Observation> observe) =>
         new(moment, (trace, _) => Task.FromResult(observe(trace)));

@@ -51,10 +51,6 @@ internal static class KnownCauses
     public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, RunSubject subject, string? scenario) =>
         Avoidances(issues, KnownIssue.Describe(subject), scenario);
 
-    /// <summary>Checks whether a run is invalid only because of known issues, with no unlisted consequences.</summary>
-    public static bool ShowsOnlyKnown(RunVerdict verdict) =>
-        new OutcomePolicy().Decide(verdict).Reason == OutcomeReason.KnownNotAccepted;
-
     /// <summary>Returns the run's verdict as if <c>--accept-known</c> were given.</summary>
     public static Verdict Accept(RunVerdict verdict) =>
         new OutcomePolicy { AcceptsKnown = true }.Decide(verdict).Verdict;

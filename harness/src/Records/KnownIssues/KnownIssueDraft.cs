@@ -23,15 +23,6 @@ internal static class KnownIssueDraft
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping
     };
 
-    /// <summary>
-    /// Returns the text of a valid known-issues file for the causes. The ids and links are placeholders.
-    /// </summary>
-    /// <param name="causes">The causes, each with a signature.</param>
-    /// <param name="scenario">The scenario of their run, if it had one.</param>
-    public static string Format(IEnumerable<Cause> causes, string? scenario, ImmutableArray<RunEvent> timeline) =>
-        new JsonArray([.. causes.Select(cause => Create([new(cause, timeline)], scenario, _ => DraftBounds.Narrow))])
-            .ToJsonString(Options);
-
     /// <summary>Drafts one entry that covers all occurrences of a bug, named after the first.</summary>
     /// <param name="occurrences">The occurrences, each with a signature.</param>
     /// <param name="scenario">The scenario that shows it, if there is one.</param>

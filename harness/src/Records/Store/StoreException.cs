@@ -6,10 +6,6 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// </summary>
 internal sealed class StoreException : Exception
 {
-    public StoreException()
-    {
-    }
-
     public StoreException(string message)
         : base(message)
     {

@@ -21,13 +21,6 @@ internal sealed class EventWatch(ICluster cluster, IClusterControl control, Time
         await UntilAsync(CommittedAsync, committed => committed >= before + (ulong)count, cancellationToken);
     }
 
-    /// <summary>Waits until a running node is leader and a new entry is committed.</summary>
-    public async Task ForLeaderAsync(CancellationToken cancellationToken)
-    {
-        await UntilAsync(stop => control.FindLeaderAsync(RequestTimeout, stop), leader => leader is not null, cancellationToken);
-        await ForEntriesAsync(1, cancellationToken);
-    }
-
     /// <summary>Waits until any node logs a new line that contains <paramref name="text"/>.</summary>
     public async Task ForLineAsync(string text, CancellationToken cancellationToken)
     {

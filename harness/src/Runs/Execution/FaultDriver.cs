@@ -92,9 +92,6 @@ internal sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>Records that a planned fault will not be injected.</summary>
     public void Drop(FaultBeginStep step, string reason) => Skip(step, [], RunNote.FaultDropped, FaultOutcome.NotReached, reason);
 
-    /// <summary>Heals a fault if it is active.</summary>
-    public Task EndAsync(string id, CancellationToken cancellationToken) => EndAsync(id, cancellationToken, cancellationToken);
-
     /// <summary>Returns the nodes that a fault currently affects; empty if it is not active.</summary>
     public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var check) ? check.Fault.Nodes : [];
 

@@ -18,20 +18,10 @@ internal sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload work
     public OperationCounts Counts => new(Interlocked.Read(ref _ok), Interlocked.Read(ref _fail), Interlocked.Read(ref _info));
 
     /// <summary>
-    /// Generates a process's next operation with <paramref name="choose"/> and records its invocation.
+    /// Generates a process's next operation with <paramref name="choose"/> and records its invocation. Records nothing
+    /// if there is no operation.
     /// </summary>
-    public Invocation Invoke(int process, string node, Func<OperationSlot, Invocation> choose)
-    {
-        lock (_lock)
-        {
-            var invocation = choose(new OperationSlot(_next, process, phases.Current));
-            Write(process, node, invocation, completion: null);
-            return invocation;
-        }
-    }
-
-    /// <summary>As <see cref="Invoke"/>, but records nothing if <paramref name="choose"/> has no operation.</summary>
-    internal Invocation? TryInvoke(int process, string node, Func<OperationSlot, Invocation?> choose)
+    public Invocation? TryInvoke(int process, string node, Func<OperationSlot, Invocation?> choose)
     {
         lock (_lock)
         {

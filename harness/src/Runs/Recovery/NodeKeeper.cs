@@ -32,15 +32,11 @@ internal sealed class NodeKeeper : INodeKeeper
     private readonly MemberReplacement _members;
 
     /// <param name="lost">Called when the majority is permanently lost, or a node rejects the suite's flags.</param>
-    public NodeKeeper(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time, Action? lost = null)
-        : this(cluster, control, timeline, RunWorkarounds.None, time, lost)
+    public NodeKeeper(
+        ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time, Action? lost = null,
+        RunWorkarounds? workarounds = null)
     {
-    }
-
-    internal NodeKeeper(
-        ICluster cluster, IClusterControl control, Timeline timeline, RunWorkarounds workarounds, TimeProvider time,
-        Action? lost)
-    {
+        workarounds ??= RunWorkarounds.None;
         _evidence = new RepairEvidence(control, timeline);
         (_cluster, _timeline) = (cluster, timeline);
         _nodes = [.. cluster.Nodes.Select(node => new SupervisedNode(node))];
@@ -54,13 +50,7 @@ internal sealed class NodeKeeper : INodeKeeper
 
     internal PointRecovery Points => _starter.Points;
 
-    /// <summary>Whether an exit is already on the timeline.</summary>
-    public bool IsOnRecord(NodeExit exit) => _nodes.Any(node => node.HasRecorded(exit));
-
-    /// <summary>
-    /// Checks whether an exit of the node is currently expected. Call this before <see cref="IsOnRecord"/>, because an
-    /// expected exit is recorded before this flag clears.
-    /// </summary>
+    /// <summary>Checks whether an exit of the node is currently expected.</summary>
     public bool IsExcused(INode node) => Find(node).Status.Supervision == Supervision.ExitExpected;
 
     /// <summary>Checks whether the supervisor is currently starting, stopping or recovering the node.</summary>

@@ -40,8 +40,6 @@ internal sealed class SupervisedNode(INode node)
 
     public void Apply(Func<NodeStatus, NodeStatus> transition) => ImmutableInterlocked.Update(ref _status, transition);
 
-    public bool HasRecorded(NodeExit exit) => Volatile.Read(ref _recordedExits).Contains(exit, ReferenceEqualityComparer.Instance);
-
     /// <summary>Marks an exit as recorded. Returns false if it already was.</summary>
     public bool MarkRecorded(NodeExit exit) => ImmutableInterlocked.Update(
         ref _recordedExits,

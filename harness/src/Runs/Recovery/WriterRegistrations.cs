@@ -11,7 +11,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// Waits until every running node is registered as a writer under the active keys with its current epoch, and records
 /// the result for the disk checks. Registration runs in the background and may need retries (spec §5.4 c).
 /// </summary>
-internal sealed class WriterRegistrations(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
+internal sealed class WriterRegistrations(
+    ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
     /// <summary>The registration timeout: three 5 s attempts plus a margin.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(17);

@@ -7,11 +7,6 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// </summary>
 internal sealed class RolloutKeys(Func<uint, DataKey> create)
 {
-    public RolloutKeys(ReadOnlyMemory<byte> kek)
-        : this(id => DataKey.Create(id, kek.Span))
-    {
-    }
-
     public DataKey Storage { get; } = create(1);
 
     public DataKey Raft { get; } = create(2);

@@ -331,7 +331,9 @@ internal sealed class DockerClusterTests
             ["elastickv-jepsen.run"] = "dead",
             ["elastickv-jepsen.owner"] = (RunOwner.Own with { Process = RunOwner.Own.Process with { StartTime = 1 } }).ToString(),
         };
-        await _engine!.Things.CreateVolumeAsync("elastickv-jepsen-test-dead", dead, default);
+        using var docker = _engine!.Endpoint.GetDockerClientBuilder().Build();
+        await docker.Volumes.CreateAsync(
+            new VolumesCreateParameters { Name = "elastickv-jepsen-test-dead", Labels = dead });
         await _engine.Containers.CreateAsync("elastickv-jepsen-test-dead", new CreateContainerParameters { Image = DockerClusterOptions.DefaultToolbox, Labels = dead }, default);
 
         var removed = await new Leftovers(_engine).RemoveDeadRunsAsync(saveDisks: true, default);

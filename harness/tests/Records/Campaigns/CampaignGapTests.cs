@@ -70,23 +70,6 @@ internal class CampaignGapTests
         Assert.That((result.Verdict, result.Gaps.Length), Is.EqualTo((Verdict.Valid, 1)));
     }
 
-    [Test]
-    public void A_waiver_lifts_only_the_findings_about_its_subject()
-    {
-        var unsupported = new Finding("unsupported", "no such call") { IsDoubt = true, Subject = "rewrap" };
-        var waivers = new Waivers(["rewrap"]);
-
-        Verdict Waived(Verdict verdict, params Finding[] findings) => waivers.Apply(Judgement(verdict, [], [.. findings])).Verdict;
-
-        Assert.Multiple(() =>
-        {
-            Assert.That(Waived(Verdict.Unknown, unsupported), Is.EqualTo(Verdict.Valid));
-            Assert.That(Waived(Verdict.Unknown, unsupported, unsupported with { Subject = null }), Is.EqualTo(Verdict.Unknown));
-            Assert.That(Waived(Verdict.Unknown), Is.EqualTo(Verdict.Unknown));
-            Assert.That(Waived(Verdict.Invalid, unsupported with { IsDoubt = false }), Is.EqualTo(Verdict.Invalid));
-        });
-    }
-
     [TestCase(UntestedReason.Unsupported, false, Verdict.Unknown)]
     [TestCase(UntestedReason.NotReached, false, Verdict.Unknown)]
     [TestCase(UntestedReason.Avoided, false, Verdict.Unknown)]

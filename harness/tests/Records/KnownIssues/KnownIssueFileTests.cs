@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -96,7 +97,9 @@ internal sealed class KnownIssueFileTests : IDisposable
         };
         var dropped = RunEvent.Of(0, RunEventKind.Note, RequestDropped.Note, [], new RequestDropped("SCAN"));
 
-        var issues = Read(KnownIssueDraft.Format([cause], "own", [dropped]));
+        var entry = KnownIssueDraft.Create([new(cause, [dropped])], "own", _ => DraftBounds.Narrow);
+
+        var issues = Read($"[{entry}]");
 
         var named = KnownCauses.Name([cause], issues, []).Single();
         Assert.That((named.Known is not null, named.NotAccepted.Length), Is.EqualTo((true, 0)));

@@ -44,22 +44,6 @@ internal class EventWatchTests
     }
 
     [Test]
-    public async Task Waiting_for_a_leader_ends_only_once_it_commits()
-    {
-        foreach (var node in _cluster.Nodes)
-            await node.PauseAsync(CancellationToken.None);
-        var waiting = _watch.ForLeaderAsync(CancellationToken.None);
-        foreach (var node in _cluster.Nodes)
-            await node.ResumeAsync(CancellationToken.None);
-        await LookedAsync();
-        Assert.That(waiting.IsCompleted, Is.False);
-
-        Interlocked.Increment(ref _committed);
-
-        await waiting;
-    }
-
-    [Test]
     public async Task Waiting_for_a_log_line_ignores_earlier_lines()
     {
         _cluster.MemoryNodes[1].Log.Add("12:00 snapshot written");

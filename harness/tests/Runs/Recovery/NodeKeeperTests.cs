@@ -57,7 +57,7 @@ internal class NodeKeeperTests
         {
             Assert.That(runs, Is.True);
             Assert.That(Starts(), Is.EqualTo(new[] { "wiped-sidecar: refused: exit 1: raft_applied_index is behind", "rebuilt-sidecar: ready" }));
-            Assert.That(_keeper.IsOnRecord(_node.LastExit!), Is.True, "the refusal is no death");
+            Assert.That(_keeper.Find(_node).RecordExit(_events.Timeline), Is.Null, "the refusal is no death");
         });
     }
 

@@ -46,7 +46,7 @@ internal sealed class WorkaroundTests
     {
         _control = new MemoryControl(_cluster);
         _workarounds = Create([Issue]);
-        _keeper = new NodeKeeper(_cluster, _control, _events.Timeline, _workarounds, new FastTime(50), lost: null);
+        _keeper = new NodeKeeper(_cluster, _control, _events.Timeline, new FastTime(50), lost: null, _workarounds);
         var scene = new FaultScene(
             _cluster, _keeper, new SidecarArchive(_control, _events.Clock), _control,
             new RolloutCaller(_cluster, _control, RolloutCalls.Create(_cluster, _control)), _clients,

@@ -20,8 +20,6 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
 
     private readonly CommandSpec? _spec = Specs.GetValueOrDefault(words[0]);
 
-    public static IEnumerable<CommandSpec> Known => Specs.Values.OrderBy(spec => spec.Name, StringComparer.Ordinal);
-
     public ImmutableArray<string> Words => words;
 
     public string Name { get; } = words[0].ToUpperInvariant();

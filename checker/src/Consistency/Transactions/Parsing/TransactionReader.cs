@@ -10,16 +10,6 @@ internal static class TransactionReader
 {
     private const int EventsBetweenReports = 1 << 12;
 
-    /// <exception cref="MalformedInputException">The file cannot be read or has a malformed line.</exception>
-    /// <exception cref="MalformedHistoryException">The operations are not a valid history for the model.</exception>
-    public static TransactionTable ReadFile(string path, TransactionModel model, HistoryFormat format = HistoryFormat.Auto)
-    {
-        using var input = HistoryInput.Open(path, format);
-        var table = new TransactionTable(model);
-        ReadInto(new IndependentTables(() => table), input, _ => { });
-        return table;
-    }
-
     /// <summary>Consumes the whole input into the tables, using the fast scanner where the format allows.</summary>
     /// <param name="progressed">Receives the event count periodically and at the end.</param>
     internal static void ReadInto(IndependentTables tables, HistoryInput input, Action<long> progressed)

@@ -135,22 +135,6 @@ internal sealed class TransactionReaderTests
     }
 
     [Test]
-    public void A_file_is_read_by_its_path()
-    {
-        var path = Path.GetTempFileName();
-        try
-        {
-            File.WriteAllBytes(path, Text(new TransactionScript().Ok(0, 1, "w x 1").ToEvents()));
-
-            Assert.That(InTurn.Lines(TransactionReader.ReadFile(path, TransactionModel.RwRegister)), Is.EqualTo(["#1: [w x 1], by process 100 at n1"]));
-        }
-        finally
-        {
-            File.Delete(path);
-        }
-    }
-
-    [Test]
     public void A_list_in_a_truncated_last_line_is_ignored()
     {
         var text = Text(new TransactionScript().Ok(0, 1, "append x 1; r x [1]").Ok(2, 3, "r x [1 1]").ToEvents());

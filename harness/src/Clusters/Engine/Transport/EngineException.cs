@@ -9,10 +9,6 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 /// </summary>
 internal sealed class EngineException : Exception
 {
-    public EngineException()
-    {
-    }
-
     public EngineException(string message)
         : base(message)
     {
