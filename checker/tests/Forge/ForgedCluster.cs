@@ -87,6 +87,20 @@ internal sealed class ForgedCluster
     /// <summary>The index in the history of the operation that wrote what stands at an index of the log.</summary>
     public long OperationAt(ulong index) => Canaries.First(canary => canary.Key == KeyAt(index)).Operation!.Value;
 
+    /// <summary>Adds an empty entry at each index that the logs skip, so that they count as complete.</summary>
+    public void FillLogs()
+    {
+        foreach (var log in Nodes.Select(node => node.Log))
+        {
+            for (var at = 0; at < log.Count; at++)
+            {
+                var next = at == 0 ? 2 : log[at - 1].Index + 1;
+                if (next < log[at].Index)
+                    log.Insert(at, new ForgedEntry(log[Math.Max(0, at - 1)].Term, next, []));
+            }
+        }
+    }
+
     /// <summary>The commit timestamp of what was written at an index.</summary>
     public static ulong TimestampAt(ulong index) => (1_700_000_000_000 + index) << 16;
 

@@ -57,7 +57,7 @@ internal sealed class EnvelopeChecker : IChecker
         groups.CheckEach(notes, (group, groupKeys) =>
         {
             var (opened, live) = (notes.Counted("opened-rows"), LiveRows(notes));
-            var logged = CheckGroup(group.Run, groupKeys, written, isRewritten, claims, notes, cancellationToken);
+            var logged = CheckGroup(group, groupKeys, written, isRewritten, claims, notes, cancellationToken);
             rotations = group.IsDefault ? logged : rotations;
             newest.HasMoved = key => notes.Counted(EntryAuditor.Undecoded) > 0 && owners.IsNewerElsewhere(key, group);
             CheckValues(group.Run, groupKeys, newest, key => owners.Locate(key, group), cancellationToken);
@@ -86,7 +86,7 @@ internal sealed class EnvelopeChecker : IChecker
 
     /// <summary>Checks the rows, snapshots and log entries of one group, and returns the rotations in its log.</summary>
     private static Rotations CheckGroup(
-        RunRecord run,
+        RaftGroup group,
         DiskKeys keys,
         WrittenValues written,
         bool isRewritten,
@@ -94,11 +94,12 @@ internal sealed class EnvelopeChecker : IChecker
         AuditNotes notes,
         CancellationToken cancellationToken)
     {
+        var run = group.Run;
         var origins = new Origins(keys, written);
         var committed = CommittedLog.Of(run);
         var duties = NodeDuties.Of(run);
         var rotations = Rotations.Of(run, keys, committed);
-        var retired = new RetiredKeys(run, keys, rotations);
+        var retired = new RetiredKeys(run, keys, rotations) { IsOnlyGroup = group.Id is null };
         var writes = LogWrites.Of(run, keys, committed, versions: null);
         var rows = new RowAuditor(keys, duties, written, origins, retired, writes, notes) { Claims = claims };
         var effect = new RotationEffect(keys, rotations, notes);

@@ -39,7 +39,15 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         run.Timeline.Count(happened => happened is { Kind: RunEventKind.RolloutBegin, Name: "rotate-storage" }) > 1;
 
     private readonly Dictionary<(string Log, ushort Node, uint Key), (ushort Epoch, ulong Count)> _firstUse = [];
-    private readonly Dictionary<(string Log, ushort Node, ulong Term, ulong Rotation), long> _firstAnswer = [];
+
+    /// <summary>The entries that each leader proposed after each rotation, with their values.</summary>
+    private readonly Dictionary<(string Log, ushort Node, ulong Term, ulong Rotation), Proposals> _proposed = [];
+
+    /// <summary>Whether this is the only Raft group, so that no value can have come from another.</summary>
+    public bool IsOnlyGroup { get; init; } = true;
+
+    private FirstEntries Firsts =>
+        field ??= new FirstEntries(run, CommittedLog.Of(run), new Origins(keys, WrittenValues.In(run)));
 
     /// <summary>
     /// Checks whether a storage key was rotated out before a value was written. Always false outside the default group,
@@ -64,31 +72,46 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     {
         if (rotations.IsLost(entry))
             return null;
-        var why = rotations.Retired(key, entry.Index) is { } rotation ? ProveLateUse(log, entry, nonce, carried, rotation) : null;
+        var leader = (log, nonce.Node, entry.Term, rotations.Below(KeyPurpose.Raft, entry.Index));
+        if (!_proposed.TryGetValue(leader, out var earlier))
+            _proposed[leader] = earlier = new Proposals();
+        var why = rotations.Retired(key, entry.Index) is { } rotation && entry.Term >= rotation.Term
+            ? ProveLateUse(log, earlier, nonce, carried, (rotation.Index, rotation.Key))
+            : null;
         _firstUse.TryAdd((log, nonce.Node, key.Id), (nonce.Epoch, nonce.Count));
-        var below = rotations.Below(KeyPurpose.Raft, entry.Index);
-        foreach (var value in carried)
-        {
-            if (value.Settled is { } answered)
-                _firstAnswer[(log, nonce.Node, entry.Term, below)] = Math.Min(answered, _firstAnswer.GetValueOrDefault((log, nonce.Node, entry.Term, below), long.MaxValue));
-        }
-
+        earlier.Undated.AddRange(carried.Select(value => (entry.Index, value)));
         return why;
     }
 
-    private string? ProveLateUse(string log, WalEntry entry, Nonce nonce, IReadOnlyList<WrittenValue> carried, (ulong Index, ulong Term, uint Key) rotation)
+    private string? ProveLateUse(
+        string log, Proposals earlier, Nonce nonce, IReadOnlyList<WrittenValue> carried, (ulong Index, uint Key) rotation)
     {
-        if (entry.Term < rotation.Term)
-            return null;
         if (_firstUse.TryGetValue((log, nonce.Node, rotation.Key), out var first) && (nonce.Epoch > first.Epoch || (nonce.Epoch == first.Epoch && nonce.Count > first.Count + InFlight)))
             return $"although its writer had already used key {rotation.Key}, which replaced it at index "
                 + $"{rotation.Index}";
 
         // A leader responds only after applying. So a write invoked after its response to an entry above the rotation
         // must use the new key, unless another node encrypted it.
-        var applied = _firstAnswer.TryGetValue((log, nonce.Node, entry.Term, rotations.Below(KeyPurpose.Raft, entry.Index)), out var answer) && carried.Any(value => value.Invoked > answer);
-        return applied ? $"although it was written after key {rotation.Key} had replaced that key at index {rotation.Index}" : null;
+        foreach (var (index, value) in earlier.Undated)
+        {
+            if (value.Settled < earlier.FirstAnswer && WasWrittenBy(index, value, rotation.Key))
+                earlier.FirstAnswer = value.Settled.Value;
+        }
+
+        earlier.Undated.Clear();
+        return carried.Any(value => value.Invoked > earlier.FirstAnswer)
+            ? $"although it was written after key {rotation.Key} had replaced that key at index {rotation.Index}"
+            : null;
     }
+
+    /// <summary>
+    /// Checks whether an entry after the rotation to a key wrote a value, and did not just repeat it. Where another log
+    /// or a compacted entry may have held it first, the value must be younger than the rotation.
+    /// </summary>
+    private bool WasWrittenBy(ulong index, WrittenValue value, uint newKey) => Firsts.IsFirst(value, index)
+        && ((IsOnlyGroup && Firsts.HasAllBefore(index))
+            || (value.Invoked is { } invoked && run.History.FindFrom(invoked)?.Time
+                > run.Timeline.FirstOrDefault(step => (step.Data as RolloutEnded)?.RaftKey == newKey)?.Time));
 
     private bool IsAfter(WrittenValue value, string rotated) => run.PhasesReached.IndexOf(rotated) is >= 0 and var at && run.PhasesReached.IndexOf(value.Phase) >= at;
 
@@ -109,5 +132,14 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         if (rotations.First(key.Purpose) != 0)
             return !rotations.Brought(key) && ids.All(other => other.Id == key.Id || rotations.Brought(other));
         return ids.Length == 2 && !keys.IsActive(key.Id);
+    }
+
+    /// <summary>Values are dated only once an entry has an old key, since that takes another pass over the logs.</summary>
+    private sealed class Proposals
+    {
+        public List<(ulong Index, WrittenValue Value)> Undated { get; } = [];
+
+        /// <summary>The history index of the first response to any of the dated entries.</summary>
+        public long FirstAnswer { get; set; } = long.MaxValue;
     }
 }

@@ -28,6 +28,7 @@ internal sealed class CutOffLeaderTests
     {
         foreach (var node in _cluster.Nodes)
             node.Log.Insert(node.Log.FindIndex(entry => entry.Index == 220), new ForgedEntry(2, 219, RotationTo(4, purpose: 2)));
+        _cluster.FillLogs();
 
         Assert.That(Check(), Has.Some.Match(@"key 4 had replaced.*index 219"));
     }

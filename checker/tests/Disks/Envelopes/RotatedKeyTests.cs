@@ -99,6 +99,7 @@ internal sealed class RotatedKeyTests
     [Test]
     public void An_entry_under_the_old_key_whose_value_was_written_after_the_rotation_is_found()
     {
+        _cluster.FillLogs();
         Replace("n2", 320, term: 2, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 7), Value(320));
         Replace("n2", 321, term: 2, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 8), Value(321));
 
@@ -108,6 +109,7 @@ internal sealed class RotatedKeyTests
     [Test]
     public void A_proposal_encrypted_by_another_node_does_not_count_against_the_leader()
     {
+        _cluster.FillLogs();
         Replace("n2", 321, term: 2, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 7), Value(321));
 
         Assert.That(Check().Findings.Select(finding => finding.Message), Is.Empty);
@@ -124,6 +126,7 @@ internal sealed class RotatedKeyTests
     [Test]
     public void A_new_leader_may_use_the_old_key_until_its_first_response()
     {
+        _cluster.FillLogs();
         Replace("n2", 320, term: 3, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 7), Value(320));
 
         Assert.That(Check().Findings.Select(finding => finding.Message), Is.Empty);

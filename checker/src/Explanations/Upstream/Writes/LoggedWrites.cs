@@ -42,7 +42,7 @@ internal sealed class LoggedWrites
             .SelectMany(version => CanariesIn(version.Row), (version, canary) => (version, canary))
             .ToLookup(held => held.canary, held => held.version, StringComparer.Ordinal);
 
-        var firsts = _versions.ToLookup(held => held.First().Writer, held => WriterOf(held.Key));
+        var firsts = _versions.ToLookup(held => FindFirst(held).Writer, held => WriterOf(held.Key));
         foreach (var group in replay.Groups)
             FindSpans(group.Requests, firsts, run.History.Count - 1);
     }
@@ -96,7 +96,7 @@ internal sealed class LoggedWrites
 
     /// <summary>The operation whose canary a request was the first to store; null if there is none.</summary>
     public Attempt? OperationOf(LoggedRequest request) => request.Written
-        .SelectMany(version => CanariesIn(version.Row).Where(canary => _versions[canary].First() == version))
+        .SelectMany(version => CanariesIn(version.Row).Where(canary => FindFirst(_versions[canary]) == version))
         .Select(WriterOf)
         .FirstOrDefault();
 
@@ -124,6 +124,12 @@ internal sealed class LoggedWrites
         ? [key]
         : (attempt.Invocation.Value.Items ?? []).Where(step => step.Count > 1)
             .Select(step => step[1].ToString()).Distinct(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Returns the version that stored a canary, which the others only repeat. Between groups, timestamps must tell.
+    /// </summary>
+    private RowVersion FindFirst(IEnumerable<RowVersion> holders) =>
+        holders.DistinctBy(version => Replay.GroupOf(version.Writer)).MinBy(version => version.Timestamp)!;
 
     /// <summary>
     /// Bounds when each entry was applied: after the invocations of earlier entries and before the replies to later
