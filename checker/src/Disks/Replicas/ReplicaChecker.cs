@@ -54,6 +54,7 @@ internal sealed class ReplicaChecker : IChecker
             .ToList();
         notes.Count("states", states.Count);
         var last = run.Disks.IsEmpty ? "" : run.Disks[^1].Label;
+        var committed = CommittedLog.Of(run);
         var different = new HashSet<UInt128>();
         foreach (var group in GroupComparable(states, last))
         {
@@ -65,7 +66,6 @@ internal sealed class ReplicaChecker : IChecker
                 replicas = others.FindAll(other => Differ(first, other));
         }
 
-        var committed = CommittedLog.Of(run);
         var versions = LoggedVersions.Of(run, keys, committed);
         var writes = LogWrites.Of(run, keys, committed, versions);
         var claims = new EntryClaims(versions, notes);
@@ -105,7 +105,12 @@ internal sealed class ReplicaChecker : IChecker
         bool Differ(ReplicaState one, ReplicaState other)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var diff = new ReplicaDiff(one, other, keys.Ring, origins, notes);
+            var diff = new ReplicaDiff(one, other, keys.Ring, origins, notes)
+            {
+                Between = one.Index == other.Index
+                    ? null
+                    : new EntriesBetween(run, keys, committed, one.Index, other.Index),
+            };
             diff.Run();
 
             // At different indexes a difference is inconclusive, so the log must still decide it.

@@ -10,13 +10,15 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
 /// Compares two replicas' rows in one merge pass. A replica may lack rows old enough for garbage collection, or newer
-/// than its last commit if it lags.
+/// than its last commit if it lags. Rows that the entries between their indexes can touch are not compared.
 /// </summary>
 internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing ring, Origins origins, AuditNotes notes)
 {
     /// <summary>The rows that differ, by the digest of their key.</summary>
     public HashSet<UInt128> Different { get; } = [];
 
+    /// <summary>The entries that only one replica has applied; null if there are none.</summary>
+    public EntriesBetween? Between { get; init; }
 
     private readonly ulong _appliedByBoth = one.Index == other.Index
         ? ulong.MaxValue
@@ -45,7 +47,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
     private static StoredRow? Next(IEnumerator<StoredRow> rows) => rows.MoveNext() ? rows.Current : null;
 
     /// <summary>Checks whether replicas must agree on a row. Store metadata is local to each node.</summary>
-    private static bool IsReplicated(StoredRow row) => row.Kind != RowKind.Meta;
+    private bool IsReplicated(StoredRow row) => row.Kind != RowKind.Meta && Between?.MayTouch(row) != true;
 
     private void Compare(StoredRow mine, StoredRow theirs)
     {

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
@@ -41,6 +43,35 @@ internal sealed class ReplicaDiffTests
 
         string[] missed = [$"replica-differs? the row of a, version {version}, is on n1, but not on n2 at indexes {(isSwapped ? "9 and 10" : "10 and 9")}"];
         Assert.That(_notes.Said(), Is.EqualTo(version is > 5 and <= 7 ? missed : []));
+    }
+
+    /// <summary>Entry 10 commits a below the last timestamp of both nodes. Entry 11 is empty, and 12 is in no log.</summary>
+    [TestCase("a", 9UL, 10UL, ExpectedResult = false)]
+    [TestCase("a", 10UL, 9UL, ExpectedResult = false)]
+    [TestCase("a", 10UL, 11UL, ExpectedResult = true)]
+    [TestCase("b", 9UL, 10UL, ExpectedResult = true)]
+    [TestCase("!txn|lock|b", 9UL, 10UL, ExpectedResult = false)]
+    [TestCase("!txn|lock|b", 10UL, 11UL, ExpectedResult = true)]
+    [TestCase("!txn|lock|b", 11UL, 12UL, ExpectedResult = false)]
+    public bool At_different_indexes_only_rows_that_no_entry_between_can_touch_are_compared(
+        string key, ulong one, ulong other)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", [Sketch.Put(10, "a", [1]), .. Sketch.Empty(11, 11)]));
+        var last = Sketch.Meta("last_commit_ts", 9);
+        using var keys = new DiskKeys(run);
+        var diff = new ReplicaDiff(
+            Sketch.State("n1", one, Row(key, 5), last),
+            Sketch.State("n2", other, last),
+            keys.Ring,
+            new Origins(keys, WrittenValues.In(run)),
+            _notes)
+        {
+            Between = new EntriesBetween(run, keys, CommittedLog.Of(run), one, other),
+        };
+
+        diff.Run();
+
+        return diff.Different.Count > 0;
     }
 
     [Test]

@@ -1,0 +1,58 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Replicas;
+
+/// <summary>
+/// The rows that the entries between two applied indexes can touch. Their versions do not tell: a lock has the
+/// timestamp at which its transaction began, and a commit can land below an earlier one.
+/// </summary>
+internal sealed class EntriesBetween
+{
+    private readonly HashSet<UInt128> _keys = [];
+    private readonly List<byte[]> _prefixes = [];
+    private readonly bool _mayHaveRequests;
+
+    public EntriesBetween(RunRecord run, DiskKeys keys, CommittedLog committed, ulong one, ulong other)
+    {
+        var (above, last) = (Math.Min(one, other), Math.Max(one, other));
+        var idle = new HashSet<ulong>();
+        foreach (var image in run.Disks)
+        {
+            // Other checkers report unreadable data.
+            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            {
+                if (entry.Index <= above || entry.Index > last || committed.IsLost(entry))
+                    return;
+                var isOpened = OpenedEntries.TryPlain(entry, keys, out var plain);
+                if (entry.Type != 0 || entry.Data.IsEmpty || (isOpened && EntryFormat.IsControl(plain)))
+                    idle.Add(entry.Index);
+                else if (isOpened)
+                    Add(DecodedEntry.Decode(plain.ToArray()));
+            });
+        }
+
+        _mayHaveRequests = (ulong)idle.Count < last - above;
+    }
+
+    /// <summary>Checks for a row that a request names, or a transaction's record, which no request names.</summary>
+    public bool MayTouch(StoredRow row) => row.Kind == RowKind.Version && _mayHaveRequests
+        && (row.IsTransactionRecord
+            || _keys.Contains(RowDigest.Of(row.UserKey.Span))
+            || _prefixes.Exists(prefix => row.UserKey.Span.StartsWith(prefix)));
+
+    private void Add(DecodedEntry entry)
+    {
+        foreach (var row in entry.Requests.SelectMany(request => request.Rows))
+        {
+            if (row.IsPrefix)
+                _prefixes.Add(row.UserKey.ToArray());
+            else
+                _keys.Add(RowDigest.Of(row.UserKey.Span));
+        }
+    }
+}
