@@ -20,7 +20,7 @@ internal sealed partial class NodeWithoutKeys(
     /// The time the node first became leader without its keys, after which its entries and snapshots reach other nodes.
     /// Null if never.
     /// </summary>
-    private readonly long? _firstLedAt = evidence.Leadership.FindFirstLead(node, window.Begin, window.Until);
+    private readonly long? _firstLedAt = LoggedLeadership.Of(evidence).FindFirstLead(node, window.Begin, window.Until);
 
     /// <summary>
     /// When the node's last fault began, before the known bug was triggered. The node applies all later writes without

@@ -95,7 +95,8 @@ internal sealed record SkippedEntriesExplanation : IssueExplanation
                 [.. requests.Where(one => corrections.Confirm(one))],
                 request => request.Rows.TrueForAll(row => held.Contains((row.Key, request.Commit))));
             var damage = new SkippedWrites(corrections, node, replica);
-            CorrectReads(damage, context.Evidence.Leadership, corrections.Replay, node);
+            damage.CorrectReads(read => LoggedLeadership.Of(context.Evidence)
+                .FindFirstLead(node, read.Invocation.Time, read.Completion.Time + PollingDelay) is not null);
             context.Excuse(finding => damage.Explains(finding) && !independent.Contains((finding.Key, finding.Version)));
         }
 
@@ -117,23 +118,13 @@ internal sealed record SkippedEntriesExplanation : IssueExplanation
             var sent = (
                 from sender in skipped
                 from requests in sender.Value.Where(one => one.Index <= covered).GroupBy(replay.GroupOf)
-                let leadership = context.Evidence.Leadership.InGroup(requests.Key.Id)
-                where leadership.FindFirstLead(sender.Key, install.Begin, install.End) is not null
+                where LoggedLeadership.Of(context.Evidence)
+                    .FindFirstLead(sender.Key, install.Begin, install.End, requests.Key) is not null
                 from request in requests
                 select request).Except(own).ToList();
             if (sent.Count > 0)
                 skipped[node] = [.. own, .. FindSkipped(context, replay, node, sent)];
         }
-    }
-
-    private static void CorrectReads(SkippedWrites damage, Leadership leadership, LogReplay replay, string node)
-    {
-        // In runs of earlier releases, polling ends with the plan. The stored votes show the last election.
-        var ledLast = replay.Groups
-            .Any(group => group.Leaders.Count > 0 && group.Leaders.MaxBy(term => term.Key).Value == node);
-        damage.CorrectReads(attempt =>
-            leadership.FindFirstLead(node, attempt.Invocation.Time, attempt.Completion.Time + PollingDelay) is not null
-            || (ledLast && leadership.MayHaveTakenOver(node, attempt.Completion.Time)));
     }
 
     /// <summary>
