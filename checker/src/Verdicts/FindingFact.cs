@@ -23,4 +23,8 @@ internal enum FindingFact
     /// </summary>
     [JsonStringEnumMemberName("encrypted-storage-rotation")]
     EncryptedStorageRotation,
+
+    /// <summary>The wrong reply is a score that is not a number, between <c>MULTI</c> and <c>EXEC</c>.</summary>
+    [JsonStringEnumMemberName("nan-in-multi")]
+    NanInMulti,
 }

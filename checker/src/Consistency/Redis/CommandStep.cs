@@ -37,6 +37,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
 
     public bool IsReadOnly => Command.IsReadOnly;
 
+    public bool ReturnsNanInMulti => call.Call.Function == RedisHistory.Multi && Reply.Text == "NaN";
+
     private OperationValue Reply => call.Steps[position].Reply;
 
     private IEnumerable<RedisCommand> Earlier => call.Commands.Take(call.IsTransaction ? position : 0);

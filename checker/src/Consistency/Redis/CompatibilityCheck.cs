@@ -74,7 +74,8 @@ internal sealed class CompatibilityCheck(string group)
         var (variant, write) = call.IsAborted
             ? ("EXEC ignores a queueing error", null)
             : _suspects.Blame(command, mismatch.Rule);
-        _run.Report(call.Call, variant, mismatch.Message + DescribeWrites(command), write);
+        var fact = step.ReturnsNanInMulti ? FindingFact.NanInMulti : (FindingFact?)null;
+        _run.Report(call.Call, variant, mismatch.Message + DescribeWrites(command), write, fact);
         Forget(keys);
     }
 

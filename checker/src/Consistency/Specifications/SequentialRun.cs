@@ -44,7 +44,7 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
     /// <param name="call">The operation whose reply is wrong.</param>
     /// <param name="variant">The name of the difference.</param>
     /// <param name="write">The earlier operation that it is blamed on, if any.</param>
-    public void Report(in Call call, string variant, string message, long? write) =>
+    public void Report(in Call call, string variant, string message, long? write, FindingFact? fact = null) =>
         Findings.Add(new Finding(kind, message)
         {
             Key = group,
@@ -52,5 +52,6 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
             Operations = write is { } earlier && earlier != call.Index ? [earlier, call.Index] : [call.Index],
             Subject = variant,
             Variant = variant,
+            Fact = fact,
         });
 }

@@ -109,6 +109,13 @@ internal sealed class RedisCheckTests
         CallScript.Check(RedisHistory.ModelName, history).Findings.Select(finding => finding.Subject),
         Is.EqualTo(new[] { expected }));
 
+    [TestCase("multi", "NaN", ExpectedResult = FindingFact.NanInMulti)]
+    [TestCase("multi", "\"0\"", ExpectedResult = null)]
+    [TestCase("sequence", "NaN", ExpectedResult = null)]
+    public FindingFact? A_score_that_is_no_number_is_a_fact_only_in_a_transaction(string function, string reply) =>
+        CallScript.Check(RedisHistory.ModelName, $"""{function} [[ZINCRBY k inf m inf] [ZINCRBY k "-inf" m {reply}]]""")
+            .Findings.Single().Fact;
+
     /// <summary>Both histories are the same requests, recorded from elastickv d9a031d and from Redis 8.8.0.</summary>
     [Test]
     public void The_recorded_replies_of_elastickv_show_its_bugs() => Assert.That(

@@ -29,6 +29,11 @@ internal sealed class RedisStepTests
         ["-1"] = [Header("st", "a", null)],
         ["zset"] = [.. Score("a", "m", 1), Header("zs", "a", 1)],
         ["hash"] = [Field("a", "f", "7"), Header("hs", "a", 1)],
+        ["list"] = [.. Push("a", 0, "x"), .. Push("a", 1, "y")],
+        ["-list"] = [$"!lst|meta|d|{Sized("a")}x", $"!lst|meta|d|{Sized("a")}y"],
+        ["[x]"] = Push("a", 0, "x"),
+        ["[y]"] = [Item("a", 0, "y"), $"!lst|meta|d|{Sized("a")}y={Number(0)}{Number(1)}"],
+        ["popped"] = Pop("a", 0, "z")[1..],
         ["expired"] = [Expire("a", 10)],
         ["ttl"] = [Expire("a", 900)],
         ["-ttl"] = ["!redis|ttl|a"],
@@ -153,6 +158,22 @@ internal sealed class RedisStepTests
         return Parse("read [GET a nil]").IsInvisible(rows, Write(rows, written), RunSketch.At(second));
     }
 
+    [TestCase("[DEL a 1]", "-list", true, "DEL on a list with several groups: old rows stay")]
+    [TestCase("[SET a v OK]", "-list v", true, "SET on a list with several groups: old rows stay")]
+    [TestCase("[LTRIM a 1 1 OK]", "-list [y]", true, "LTRIM on a list with several groups: old rows stay")]
+    [TestCase("[LTRIM a 1 1 OK]", "-list [y]", false, "LTRIM on a list: the stored value is wrong")]
+    [TestCase("[LTRIM a 1 1 OK]", "-list [x]", true, "LTRIM on a list: the stored value is wrong")]
+    [TestCase("[DEL a 0]", "-list", true, "DEL on a list: old rows stay")]
+    [TestCase("[LPOP a x]", "popped", true, "LPOP on a list: the stored value is wrong")]
+    public void Several_groups_are_named_only_if_nothing_is_wrong_but_the_old_items_of_a_list(
+        string command, string written, bool hasSeveralGroups, string name)
+    {
+        var rows = Write(RowSet.Empty, "list");
+        var step = Parse($"command {command}", hasSeveralGroups).Steps[0];
+
+        Assert.That(step.Check(rows, Write(rows, written), LooseKeys.None).Fault?.Name, Is.EqualTo(name));
+    }
+
     [Test]
     public void Steps_outside_the_model_are_refused([Values("[FLUSHALL OK]", "[APPEND a b 1]")] string command) =>
         Assert.That(() => Parse($"multi [GET a nil] {command}"), Throws.TypeOf<NotSupportedException>());
@@ -167,7 +188,7 @@ internal sealed class RedisStepTests
         : rows.With(new LoggedRun().Entry(1, 2, [.. parts.Split(' ').SelectMany(part => Parts[part])]).Log[0].Rows);
 
     /// <summary>Another key's TTL shows the node's clock, which a fault moves after 100 s.</summary>
-    private static RedisRowModel Parse(string call)
+    private static RedisRowModel Parse(string call, bool hasSeveralGroups = false)
     {
         var timed = new LoggedRun().Entry(1, 2, Expire("c", 5)).Calls("command y [[EXPIRE c 5 1]]").ToRecord();
         var words = call.Split(' ', 2);
@@ -175,6 +196,9 @@ internal sealed class RedisStepTests
             .ConvertAll(one => one with { Time = RunSketch.At(60) });
         return new RedisRowModel(
             CallTable.Pair(new History(history)), new(LogProofs.Read(timed.ToEvidence()), long.MaxValue),
-            RunSketch.At(100), timed.RemovePadding);
+            RunSketch.At(100), timed.RemovePadding)
+        {
+            HasSeveralGroups = hasSeveralGroups,
+        };
     }
 }

@@ -166,6 +166,9 @@ internal sealed class StepAnalysis(RunEvidence evidence)
                 return null;
             IRowModel rows = model == RedisHistory.ModelName
                 ? new RedisRowModel(Calls[key], Clock, _clocksUntil, evidence.Run.RemovePadding)
+                {
+                    HasSeveralGroups = Log.Replay.Groups.Count > 1,
+                }
                 : Log.HasTables
                     ? new DynamoRowModel(Calls[key], Log.Replay.Groups.Count > 1)
                     : throw StoredMessage.Unknown();

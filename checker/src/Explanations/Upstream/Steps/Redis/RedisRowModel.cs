@@ -38,6 +38,8 @@ internal sealed class RedisRowModel : IRowModel
 
     public IReadOnlyList<ClientStep> Steps { get; }
 
+    public bool HasSeveralGroups { get; init; }
+
     public StoredKey Read(RowSet rows, string owner) => _keys.GetValueOrDefault(rows[owner])
         ?? (_keys[rows[owner]] = new StoredKey(new RedisRows(rows[owner], _removePadding), _clock.ToRunTime));
 

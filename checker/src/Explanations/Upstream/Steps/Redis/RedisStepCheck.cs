@@ -4,8 +4,10 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Consistency.StoredValues;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
@@ -51,7 +53,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             Fault = changesOther
                 ? new WrongStep(null, StepEffects.Unrequested, () => "It changed a key that it does not name.")
                 : _wrong.FindAll(at => !Held.Allows(call.Steps[at])) is [var invented, ..] ? BlameReply(path, invented)
-                : wrongKey is not null && (_wrong.Count == 0 || after != before) ? BlameRows(path, wrongKey)
+                : wrongKey is not null && (_wrong.Count == 0 || after != before) ? Refine(BlameRows(path, wrongKey))
                 : _wrong is [var first, ..] ? BlameReply(path, first)
                 : null,
             WrongReplies = [.. _wrong],
@@ -60,6 +62,12 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             IsApproximate = _uncertain.Count > 0,
             Deviations = path.Deviations,
         };
+
+        // A list's items are found by a scan, which can go to another group than the one that holds them.
+        WrongStep Refine(WrongStep fault) => model.HasSeveralGroups && _wrong.Count == 0
+            && paths.Exists(one => _keys.TrueForAll(key => IsStored(one, key) || KeepsOnlyItems(one, key)))
+                ? fault with { Request = $"{fault.Request} with several groups", Effect = StepEffects.OldRows }
+                : fault;
     }
 
     private StoredKey Read(RowSet rows, string key) => model.Read(rows, RedisKeys.ToOwner(key));
@@ -95,6 +103,17 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private bool IsStored(Path path, string key) => _uncertain.Contains(key)
         ? !StoresUnknown(key) && FindMissing(key) is null && HasRightDeadline(key)
         : New(key).Holds(path.States[^1][key], call.Time);
+
+    /// <summary>Checks whether a list was removed or replaced, and all is right but that its old items stay.</summary>
+    private bool KeepsOnlyItems(Path path, string key)
+    {
+        var owner = RedisKeys.ToOwner(key);
+        var kept = before[owner].Where(row => after[owner].GetValueOrDefault(row.Key) == row.Value)
+            .Select(row => new Mutation(row.Key, Value: null))
+            .ToLookup(row => RowName.Of(row).Family);
+        return kept.Contains(RowFamily.ListItem) && !kept.Contains(RowFamily.Header) && !kept.Contains(RowFamily.Size)
+            && Read(after.With(kept[RowFamily.ListItem]), key).Holds(path.States[^1][key], call.Time);
+    }
 
     private List<Path> RunCommand(List<Path> paths, int at)
     {
