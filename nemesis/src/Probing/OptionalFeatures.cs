@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Nemesis.Keys;
 using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
@@ -11,7 +13,7 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <summary>Tests compression and the per-key write budget, if the build supports them.</summary>
 internal sealed record OptionalFeatures : ProbeFault
 {
-    private const string CompressFlag = "encryption-compress", BudgetFlag = "encryption-write-budget";
+    private const string CompressFlag = "encryption-compress", BudgetFlag = Feature.BudgetFlag;
     private const int Budget = 300;
 
     internal override FaultDescription Description => new()
@@ -78,6 +80,7 @@ internal sealed record OptionalFeatures : ProbeFault
     private static async Task<ProbeAnswered> SpendBudgetAsync(Prober prober)
     {
         const int AtOnce = 10;
+        var key = await ReadKeyAsync();
         for (var written = 0; written <= Budget; written += AtOnce)
         {
             var answers = await prober.AsLeaderAsync(() => Task.WhenAll(
@@ -86,6 +89,11 @@ internal sealed record OptionalFeatures : ProbeFault
                 return refusal;
         }
 
-        return new(ProbeResult.Accepted, $"more than {Budget} writes were acknowledged under a budget of {Budget}");
+        // The design also lets the cluster rotate by itself, and the refusals before that may be too brief to see.
+        return await ReadKeyAsync() != key
+            ? new(ProbeResult.Refused, "the node rotated the key instead")
+            : new(ProbeResult.Accepted, $"more than {Budget} writes were acknowledged under a budget of {Budget}");
+
+        async Task<uint?> ReadKeyAsync() => (await SidecarKeys.ReadAsync(prober.Target, prober.Stop))?.ActiveStorage;
     }
 }

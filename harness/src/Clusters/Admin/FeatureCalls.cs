@@ -48,7 +48,8 @@ internal sealed class FeatureCalls(INode node, GrpcClient port, FeatureSet featu
             var progress = names.Declares(Role.Status)
                 ? await FollowAsync(new(names, Role.Status, schema), values)
                 : Read(start, await SendAsync(start, values, timeout, stop));
-            (total.Finished, total.Rewritten) = (total.Finished && progress.Finished, total.Rewritten + progress.Rewritten);
+            total.Finished &= progress.Finished;
+            total.Rewritten += progress.Rewritten;
             total.Error = total.Error is "" ? progress.Error : total.Error;
         }
 
@@ -87,7 +88,8 @@ internal sealed class FeatureCalls(INode node, GrpcClient port, FeatureSet featu
 
     private async Task ChangeAsync(Feature feature, uint key, TimeSpan timeout, CancellationToken stop)
     {
-        var method = new FeatureMethod(features[feature], Role.Call, await DescribeAsync(features[feature], timeout, stop));
+        var names = features[feature];
+        var method = new FeatureMethod(names, Role.Call, await DescribeAsync(names, timeout, stop));
         await SendAsync(method, ChooseValues(await ReadSidecarAsync(method, stop), key), timeout, stop);
     }
 

@@ -12,7 +12,8 @@ internal sealed partial record Declaration(Feature Feature, ImmutableArray<strin
     [GeneratedRegex(@"\{(?<name>[^{}]*)\}", RegexOptions.ExplicitCapture, 60_000)]
     public static partial Regex Placeholder { get; }
 
-    [GeneratedRegex(@"^(--?)?[A-Za-z][A-Za-z0-9_.-]*(?<value>:[A-Za-z0-9_.-]+)?\z", RegexOptions.ExplicitCapture, 60_000)]
+    [GeneratedRegex(
+        @"^(--?)?[A-Za-z][A-Za-z0-9_.-]*(?<value>:[A-Za-z0-9_.-]+)?\z", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Name { get; }
 
     /// <summary>The feature's methods, as <c>Service.Method</c>.</summary>
@@ -50,10 +51,11 @@ internal sealed partial record Declaration(Feature Feature, ImmutableArray<strin
         : $"{Service}.{name}";
 
     /// <summary>Returns this declaration with another name in a role.</summary>
-    public Declaration With(string role, string name) => this with
-    {
-        Words = Words.RemoveAll(word => word.StartsWith($"{role}=", StringComparison.Ordinal)).Add($"{role}={name}"),
-    };
+    public Declaration With(string role, string name) =>
+        this with { Words = Without(role).Words.Add($"{role}={name}") };
+
+    public Declaration Without(string role) =>
+        this with { Words = Words.RemoveAll(word => word.StartsWith($"{role}=", StringComparison.Ordinal)) };
 
     public override string ToString() => string.Join(' ', Words.Prepend(Feature.Name));
 

@@ -6,10 +6,15 @@ namespace Elastickv.Jepsen.Harness.Clusters.Features;
 /// <summary>Which of the designed features a build has, and what would make the suite find the others.</summary>
 internal sealed record FeatureSurvey
 {
+    private const string Remedy = "to declare it";
+
     public static FeatureSurvey Empty { get; } = new();
 
     /// <summary>The features that must be tested: those that are declared, or found under their usual names.</summary>
     public ImmutableArray<Feature> Expected { get; init; } = [];
+
+    /// <summary>The declared methods, as <c>Service.Method</c>.</summary>
+    public ImmutableArray<string> Methods { get; init; } = [];
 
     /// <summary>Why a feature cannot be used, and the remedy.</summary>
     public ImmutableDictionary<Feature, string> Lacks { get; init; } = [];
@@ -17,6 +22,8 @@ internal sealed record FeatureSurvey
     /// <summary>The remedies for unknown methods, as <c>Service.Method</c>, and for unknown flags.</summary>
     public ImmutableSortedDictionary<string, string> Hints { get; init; } =
         ImmutableSortedDictionary<string, string>.Empty;
+
+    public IEnumerable<Feature> Usable => Expected.Except(Broken);
 
     /// <summary>The features that are expected, and cannot be used.</summary>
     public IEnumerable<Feature> Broken => Expected.Where(Lacks.ContainsKey);
@@ -27,7 +34,8 @@ internal sealed record FeatureSurvey
     public static FeatureSurvey Take(
         FeatureSet features, IReadOnlySet<string> flags, IReadOnlyCollection<Feature> found, ProtoJson? schema)
     {
-        var (survey, methods) = (Empty, schema ?? new());
+        var survey = new FeatureSurvey { Methods = [.. features.Declared.SelectMany(names => names.Methods)] };
+        var methods = schema ?? new();
         foreach (var feature in Feature.All)
         {
             var names = features[feature];
@@ -42,10 +50,11 @@ internal sealed record FeatureSurvey
             };
             var guess = Guess(names, isFound, methods, flags);
             var remedy = $"{guess}" == $"{names}" ? null : FormatLine(features, guess);
+            lack = lack is null || remedy is null ? lack : $"{lack}; {remedy}";
             survey = survey with
             {
                 Expected = isFound || features.Declares(feature) ? survey.Expected.Add(feature) : survey.Expected,
-                Lacks = lack is null ? survey.Lacks : survey.Lacks.Add(feature, remedy is null ? lack : $"{lack}; {remedy}"),
+                Lacks = lack is null ? survey.Lacks : survey.Lacks.Add(feature, lack),
                 Hints = survey.Hints.SetItems(ListNames(guess).Except(ListNames(names), StringComparer.Ordinal)
                     .Select(name => KeyValuePair.Create(name, $"it looks like a part of {feature.Name}; {remedy}"))),
             };
@@ -64,9 +73,8 @@ internal sealed record FeatureSurvey
             FormatLine(features, guess == names && !names.DeclaresKek ? names.With(Role.NextKek, "FLAG") : guess));
     }
 
-    /// <summary>Lists the methods and flags that a declaration names.</summary>
-    public static IEnumerable<string> ListNames(Declaration names) =>
-        names.Methods.Concat(new[] { names[Role.Flag], names.KekFlag }.OfType<string>());
+    /// <summary>Whether a message has a declaration to copy.</summary>
+    public static bool HasLine(string message) => message.Contains(Remedy, StringComparison.Ordinal);
 
     /// <summary>Says why one of the suite's optional calls cannot be made.</summary>
     public string DescribeMissing(string call) =>
@@ -80,8 +88,11 @@ internal sealed record FeatureSurvey
 
     /// <summary>Returns the line for the project file, or its part if there is one.</summary>
     private static string FormatLine(FeatureSet features, Declaration guess) => features.Declared.IsEmpty
-        ? $"to declare it, add \"{FeatureSet.Key}\": [\"{guess}\"] to jepsen.json"
-        : $"to declare it, have \"{guess}\" in \"{FeatureSet.Key}\" of jepsen.json";
+        ? $"{Remedy}, add \"{FeatureSet.Key}\": [\"{guess}\"] to jepsen.json"
+        : $"{Remedy}, have \"{guess}\" in \"{FeatureSet.Key}\" of jepsen.json";
+
+    private static IEnumerable<string> ListNames(Declaration names) =>
+        names.Methods.Concat(new[] { names[Role.Flag], names.KekFlag }.OfType<string>());
 
     private static bool LacksKek(Declaration names, IReadOnlySet<string> flags) =>
         names.Feature == Feature.Rewrap && !flags.Contains(Feature.NextKekFlag);
@@ -104,12 +115,12 @@ internal sealed record FeatureSurvey
 
     private static Declaration GuessKek(Declaration names, IReadOnlySet<string> flags)
     {
-        var bare = names with { Words = names.Words.RemoveAll(word => word.Split('=')[0] is Role.NextKek or Role.PreviousKek) };
+        var bare = names.Without(Role.NextKek).Without(Role.PreviousKek);
         return ((string[])[Role.PreviousKek, Role.NextKek]).Select(role => SimilarNames.Guess(bare, role, new(), flags))
             .FirstOrDefault(guess => guess != bare) ?? names;
     }
 
-    /// <summary>Adds a hint for each other new method of the encryption service, while an operation is missing.</summary>
+    /// <summary>Adds a hint for each other new method of encryption, while an operation is missing.</summary>
     private FeatureSurvey AddUnknownChanges(FeatureSet features, ProtoJson schema)
     {
         var missing = Feature.All.Where(feature => feature.Call is not null && Lacks.ContainsKey(feature)).ToList();
@@ -118,7 +129,7 @@ internal sealed record FeatureSurvey
         {
             Hints = Hints.AddRange(
                 from method in SimilarNames.ListUnknownChanges(schema)
-                    .Except(features.Declared.SelectMany(ListNames).Concat(Hints.Keys), StringComparer.Ordinal)
+                    .Except(Methods.Concat(Hints.Keys), StringComparer.Ordinal)
                 where missing is not [] && method.Contains("Encrypt", StringComparison.Ordinal)
                 let line = FormatLine(features, new Declaration(choice, []).With(Role.Call, SimilarNames.Spell(method)))
                 select KeyValuePair.Create(method, $"it may change keys; {line}, with one of those operations")),

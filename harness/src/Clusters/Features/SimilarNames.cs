@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Schemas;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Features;
 
-/// <summary>Guesses which of a build's unknown methods and flags belong to a feature. A guess is only printed.</summary>
+/// <summary>Guesses which unknown methods and flags belong to a feature. A guess is only printed.</summary>
 internal static class SimilarNames
 {
     private const string Reads = "^(Get|List|Check|Verify|Describe|Watch|Query|Count)|(Status|Usage|Progress|State)$";
@@ -17,7 +17,8 @@ internal static class SimilarNames
         (Feature.Rewrite, Role.Call, "rewrit|reencrypt|reseal|recrypt"),
         (Feature.Rewrite, Role.Status, "rewrit|reencrypt|reseal|recrypt"),
         (Feature.Retire, Role.Call, "retire|(drop|delete|remove|destroy|unload|purge|revoke).*(dek|key)"),
-        (Feature.WriteBudget, Role.Flag, "^(?=.*(encryption|dek|key|nonce))(.*(budget|ceiling)|(?=.*write).*(max|limit))"),
+        (Feature.WriteBudget, Role.Flag,
+            "^(?=.*(encryption|dek|key|nonce))(.*(budget|ceiling)|(?=.*write).*(max|limit))"),
     ];
 
     /// <summary>Lists the methods that the suite does not know, and that may change something.</summary>

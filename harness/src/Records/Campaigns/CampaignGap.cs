@@ -36,7 +36,7 @@ internal sealed record CampaignGap(Untested Item, bool IsWaived)
             .. FindLostScenarios(outcomes),
             .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
                 .Concat(FindPrevented(outcomes))
-                .Where(item => item.Reason != UntestedReason.NotApplicable)
+                .Where(item => item.Reason != UntestedReason.NotApplicable && !UntestedFeatures.Includes(item))
                 .Where(item => !outcomes.Any(outcome => NewFeatures.IsTested(item, outcome)))
                 .DistinctBy(item => (item.Name, item.Reason))
                 .OrderBy(item => item.Reason).ThenBy(item => item.Name, StringComparer.Ordinal)

@@ -60,7 +60,7 @@ internal static class CampaignPolicy
     private static List<string> FindMissing(CampaignResult result)
     {
         var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is unknown").ToList();
-        missing.AddRange(result.Incomplete);
+        missing.AddRange(result.Incomplete.Concat(UntestedFeatures.List(result)));
         // The merge has the runs that a shard for answers or cost lacks.
         var onlyCompares = result is { Campaign: { Runs.IsEmpty: true, Shard.Count: > 1 } }
             && result.StageReports.Exists(stage => !stage.Checks.IsEmpty);

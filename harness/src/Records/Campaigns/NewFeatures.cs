@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -11,8 +12,9 @@ internal static class NewFeatures
 {
     private const string FlagPrefix = "flag:";
 
-    public static IEnumerable<Untested> Find(IEnumerable<string> flags, IEnumerable<string> calls) =>
-        Find(Topic.Flag, flags).Concat(Find(Topic.Call, calls));
+    public static IEnumerable<Untested> Find(
+        IEnumerable<string> flags, IEnumerable<string> calls, FeatureSurvey survey) =>
+        Find(Topic.Flag, flags, survey).Concat(Find(Topic.Call, calls, survey));
 
     /// <summary>
     /// Checks whether a valid run exercised the scenario or setting that the project's inventory names for a feature. A
@@ -31,12 +33,14 @@ internal static class NewFeatures
                 .Any(argument => FlagPrefix + SettingRow.FlagOf(argument) == feature.Name));
     }
 
-    private static IEnumerable<Untested> Find(Topic topic, IEnumerable<string> names) =>
+    private static IEnumerable<Untested> Find(Topic topic, IEnumerable<string> names, FeatureSurvey survey) =>
         from name in names
-        where Inventory.Shipped.Find(topic, name) is null
+        where Inventory.Shipped.Find(topic, name) is null && !survey.Methods.Contains(name)
         let line = Inventory.Current.Find(topic, name)
+        let claim = new InventoryLine(topic, [name]) { TestedBy = "NAME" }
         let why = line is null
-            ? $"new; if a setting or scenario tests it, add {new InventoryLine(topic, [name]) { TestedBy = "NAME" }}"
+            ? survey.Hints.GetValueOrDefault(name)
+                ?? $"new; if a setting or scenario tests it, add {claim}"
             : $"no valid run showed it in effect, against {line.Citation}"
         select new Untested(UntestedReason.NotReached, $"{InventoryLine.FieldOf(topic)}:{name}", why)
         {

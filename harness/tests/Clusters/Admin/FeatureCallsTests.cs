@@ -37,7 +37,8 @@ internal sealed class FeatureCallsTests
 
         Assert.That(sent, Is.EqualTo(
         [
-            $$"""Drop {"id":2,"purpose":1,"proposer_node_id":{{FullNodeId.Of("n1")}},"proposer_local_epoch":7,"wait":true}""",
+            $$"""Drop {"id":2,"purpose":1,"proposer_node_id":{{FullNodeId.Of("n1")}},"""
+                + "\"proposer_local_epoch\":7,\"wait\":true}",
         ]));
     }
 
@@ -73,7 +74,7 @@ internal sealed class FeatureCallsTests
             calls => calls.RewriteAsync(0, Timeout, default)),
         Is.EqualTo(["""Start {"dek_id":1}""", "Ask {}", "Ask {}", """Start {"dek_id":3}""", "Ask {}"]));
 
-    /// <summary>Calls a server that describes these methods and gives these replies. Returns what it received.</summary>
+    /// <summary>Calls a server with these methods and replies, and returns what it received.</summary>
     private static async Task<List<string>> CallAsync(
         string line, string[] methods, string[] replies, Func<FeatureCalls, Task> call)
     {
@@ -91,7 +92,8 @@ internal sealed class FeatureCallsTests
             });
             if (name != "ServerReflectionInfo")
             {
-                sent.Add($"{name} {schema.Decode($".{name}In", ByteString.CopyFrom(body.ToArray()[FrameHeader..])).ToJsonString()}");
+                var request = schema.Decode($".{name}In", ByteString.CopyFrom(body.ToArray()[FrameHeader..]));
+                sent.Add($"{name} {request.ToJsonString()}");
                 reply = schema.Encode($".{name}Out", JsonNode.Parse(replies[sent.Count - 1]));
             }
 
@@ -99,7 +101,7 @@ internal sealed class FeatureCallsTests
         });
         var node = new MemoryCluster(1).Nodes[0];
         await node.WriteSidecarAsync(Encoding.UTF8.GetBytes(Sidecar.Replace("KEY", new string('A', 80))), default);
-        await call(new FeatureCalls(node, new GrpcClient(server.Address), FeatureSet.Parse([line]), TimeProvider.System));
+        await call(new(node, new GrpcClient(server.Address), FeatureSet.Parse([line]), TimeProvider.System));
         return sent;
     }
 }

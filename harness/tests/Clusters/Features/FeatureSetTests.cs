@@ -61,7 +61,7 @@ internal sealed class FeatureSetTests
         Is.False);
 
     [TestCase("EncryptionAdmin.RetireDEK", "Keys.Drop", """{"key_id":7}""")]
-    [TestCase("EncryptionAdmin.RegisterEncryptionWriter", "EncryptionAdmin.RegisterEncryptionWriter", """{"dek_id":7}""")]
+    [TestCase("EncryptionAdmin.RotateDEK", "EncryptionAdmin.RotateDEK", """{"dek_id":7}""")]
     public void The_row_of_a_table_gets_the_declared_names(string method, string own, string json) => Assert.That(
         FeatureSet.Parse(["retire call=Keys.Drop key=key_id"]).ToOwnCall(method, """{"dek_id":7}"""),
         Is.EqualTo((own, json)));

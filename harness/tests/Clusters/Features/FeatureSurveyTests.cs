@@ -20,9 +20,11 @@ internal sealed class FeatureSurveyTests
     [TestCase("retire call=RetireKey key=key_id", "", "RetireKey(uint64 term, uint32 key_id)", "GetDEKUsage()")]
     [TestCase("retire call=UnloadDEK", "", "UnloadDEK(uint32 dek_id)")]
     [TestCase("rewrite call=Reencrypt finished=done", "", "Reencrypt() bool throttled, bool done")]
-    [TestCase("rewrite call=StartRewrite status=GetRewriteStatus", "", "StartRewrite()", "GetRewriteStatus() bool finished")]
+    [TestCase(
+        "rewrite call=StartRewrite status=GetRewriteStatus", "", "StartRewrite()", "GetRewriteStatus() bool finished")]
     [TestCase("write-budget flag=encryptionMaxWrites", "encryptionMaxWrites")]
-    public void Similar_names_give_the_line_that_makes_the_feature_usable(string line, string flag, params string[] methods)
+    public void Similar_names_give_the_line_that_makes_the_feature_usable(
+        string line, string flag, params string[] methods)
     {
         var feature = Declaration.Parse(line).Feature;
 

@@ -23,7 +23,8 @@ internal static class OtherBuild
         foreach (var parts in methods.Select(method => method.Split('(', ')')))
         {
             var name = parts[0];
-            service.Method.Add(new MethodDescriptorProto { Name = name, InputType = $".{name}In", OutputType = $".{name}Out" });
+            service.Method.Add(
+                new MethodDescriptorProto { Name = name, InputType = $".{name}In", OutputType = $".{name}Out" });
             file.MessageType.Add([CreateMessage($"{name}In", parts[1]), CreateMessage($"{name}Out", parts[2])]);
         }
 

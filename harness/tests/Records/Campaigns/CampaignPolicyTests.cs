@@ -1,7 +1,11 @@
 using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Features;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests.Plans;
 using Elastickv.Jepsen.Harness.Tests.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
@@ -154,11 +158,44 @@ internal sealed class CampaignPolicyTests
         var plan = run.Run.Plan with { Settings = run.Run.Plan.Settings with { NodeArgs = [flag] } };
         var gate = Gate(run with { Run = run.Run with { Plan = plan } });
         var features = InventoryFile.Parse("""[{ "flag": "pins", "tested-by": "backup" }]""", "formats.json")
-            .Apply(() => NewFeatures.Find(["raftId", "pins"], ["RaftAdmin.Status"]).ToList());
+            .Apply(() => NewFeatures.Find(["raftId", "pins"], ["RaftAdmin.Status"], FeatureSurvey.Empty).ToList());
         var campaign = gate.Campaign with { Unsupported = [.. features], Waivers = new([waiver]) };
 
         Assert.That((gate with { Campaign = campaign with { IsComplete = false } }).Verdict, Is.EqualTo(Verdict.Valid));
         return (gate with { Campaign = campaign }).Verdict;
+    }
+
+    [TestCase("retire", true, ExpectedResult = Verdict.Valid)]
+    [TestCase("retire", false, ExpectedResult = Verdict.Unknown)]
+    [TestCase("rewrap", false, ExpectedResult = Verdict.Valid)]
+    public Verdict A_declared_operation_must_succeed_even_if_its_step_is_waived(string declared, bool succeeds)
+    {
+        var run = Attempt("any");
+        var plan = PlanSample.Of(PlanSample.Rollout(RolloutAction.RetireRaft, new()));
+        var step = run.Judgement!.Results[0] with
+        {
+            NotTested = succeeds ? [] : [new(UntestedReason.NotReached, RolloutAction.RetireRaft, "refused")],
+        };
+        var gate = Gate(run with
+        {
+            Run = run.Run with { Plan = plan with { Settings = plan.Settings with { Features = [declared] } } },
+            Judgement = run.Judgement with { Results = [step] },
+        });
+
+        return (gate with { Campaign = gate.Campaign with { Waivers = new([RolloutAction.RetireRaft]) } }).Verdict;
+    }
+
+    [Test]
+    public void A_declared_feature_that_the_build_lacks_is_no_pass_and_is_named_with_its_remedy()
+    {
+        var gate = Gate(Attempt("any"));
+        var lack = UntestedFeatures.Create(Feature.WriteBudget, "its help lists no --budget");
+
+        var result = gate with { Campaign = gate.Campaign with { IsComplete = false, Unsupported = [lack] } };
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(
+            CampaignConclusion.Of(result, "."), Does.Contain("write-budget never succeeded: its help lists no"));
     }
 
     private static CampaignOutcome WithGroups(CampaignOutcome attempt, int groups)

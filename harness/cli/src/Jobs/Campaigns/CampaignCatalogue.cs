@@ -103,13 +103,13 @@ internal static class CampaignCatalogue
         new([new CampaignPart { Scenarios = [Soak] }]) { AddsReproductions = false, NeedsEveryRun = true };
 
     /// <summary>
-    /// Defines the <c>pull-request</c> campaign: two rollouts and a few scenarios, with no added known-issue
-    /// reproductions.
+    /// Defines the <c>pull-request</c> campaign: two rollouts, a few scenarios and those of the build's features, with
+    /// no added known-issue reproductions.
     /// </summary>
     public static CampaignDefinition PullRequestOf(CampaignPlanner planner)
     {
         var scenarios = PullRequestScenarios.Concat(RecoveryScenarios.Where(name => !planner.ShowsKnownIssue(name)))
-            .Where(planner.Scenarios.Contains);
+            .Concat(planner.FeatureScenarios).Where(planner.Scenarios.Contains);
         return new([new CampaignPart { Scenarios = [CampaignPart.Random, .. scenarios] }, OtherProtocols])
         {
             AddsReproductions = false,

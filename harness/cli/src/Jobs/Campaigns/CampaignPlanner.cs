@@ -50,6 +50,9 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             .Select(scenario => scenario.Name)
     ];
 
+    /// <summary>The scenarios of the designed features that the build has.</summary>
+    public IEnumerable<string> FeatureScenarios => FeatureRuns.ListScenarios(subject, ShowsKnownIssue);
+
     /// <summary>Checks whether a scenario is expected to trigger an open known issue on this build.</summary>
     public bool ShowsKnownIssue(string scenario) =>
         subject.Known.Issues.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node))

@@ -122,8 +122,11 @@ internal static class CampaignSession
         var skipped = CampaignPreflight.FindSkipped(order);
         var campaign = order.Campaign.WaiveLacks(skipped);
         var features = order.Subjects.Select(subject => subject.Support).OfType<NodeSupport>()
-            .SelectMany(support => NewFeatures.Find(support.Profile.Flags, support.Calls));
-        campaign = campaign with { Unsupported = [.. campaign.IsComplete ? skipped : [], .. features] };
+            .SelectMany(support => NewFeatures.Find(support.Profile.Flags, support.Calls, support.Profile.Features));
+        var untested = FeatureRuns.FindUntested(order).ToList();
+        campaign = campaign with { Unsupported = [.. campaign.IsComplete ? skipped : [], .. features, .. untested] };
+        foreach (var item in untested)
+            await output.WriteLineAsync(ErrorLine.Of($"will not be tested: {item.Name}: {item.Why}"));
         var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);
         foreach (var gap in gaps)
             await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");

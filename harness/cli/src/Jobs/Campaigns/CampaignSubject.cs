@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Runs;
@@ -27,6 +28,8 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
 
     /// <summary>Election timings shared by a campaign's runs; null if each run measures its own.</summary>
     public ElectionTimes? Elections { get; init; }
+
+    public FeatureSet Features => Setup.ApplyTo(RandomPlans.Defaults).Tuning.Features;
 
     public string DriverName => Node.Driver;
 

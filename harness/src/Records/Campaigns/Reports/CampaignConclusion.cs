@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -44,7 +45,7 @@ internal static class CampaignConclusion
     /// <summary>Checks whether a line holds a command, a path or a line to copy, which must not be wrapped.</summary>
     private static bool MustNotWrap(string line) => line.StartsWith("     ", StringComparison.Ordinal)
         || line.TrimStart().Split(' ')[0] is "replay:" or "list:" or "logs" or "Details:"
-        || line.Contains("--allow-skip", StringComparison.Ordinal);
+        || line.Contains("--allow-skip", StringComparison.Ordinal) || FeatureSurvey.HasLine(line);
 
     private static IEnumerable<string> Advise(CampaignDocument document)
     {
@@ -103,6 +104,9 @@ internal static class CampaignConclusion
         ];
         foreach (var (title, names) in lists.Where(list => list.Names.Count > 0))
             yield return $"{title}: {string.Join(", ", Shorten(names, MaxNames))}";
+        var similar = gaps.Select(gap => gap.Item).Where(item => FeatureSurvey.HasLine(item.Why));
+        foreach (var item in similar.DistinctBy(item => item.Why).Take(Feature.All.Length))
+            yield return $"   {item.Name}: {item.Why}";
         if (GapText.Remedy(result.Campaign, gaps) is { } remedy)
             yield return remedy;
         if (GapText.MissingRuns(result) is { } missing)

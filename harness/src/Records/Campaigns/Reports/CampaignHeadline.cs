@@ -29,6 +29,7 @@ internal static class CampaignHeadline
                 ? $"{result.Incomplete.Length} shards are missing or unfinished"
                 : result.Incomplete.FirstOrDefault()),
             (Verdict.Unknown, List("not tested", open)),
+            (Verdict.Unknown, UntestedFeatures.List(result) is [] ? null : "a feature never succeeded"),
             (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
             (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),
             .. stages[false],

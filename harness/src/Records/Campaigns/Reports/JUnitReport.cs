@@ -59,10 +59,12 @@ internal static class JUnitReport
     /// </summary>
     private static XElement? Completeness(CampaignResult result)
     {
-        if (result.Sources.IsEmpty && !result.LacksRuns)
+        var features = UntestedFeatures.List(result);
+        if (result.Sources.IsEmpty && !result.LacksRuns && features is [])
             return null;
         var subject = result.Sources.IsEmpty ? "campaign" : "shards";
         var reasons = result.Incomplete.Concat(GapText.Remedy(result.Campaign, result.Gaps) is { } remedy ? [remedy] : []).ToList();
+        reasons.AddRange(features);
         if (result.LacksRuns)
             reasons.Add($"{CampaignHeadline.Plural(result.Left.Length, "run")} not carried out");
         var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", SanitizeXml(string.Join("; ", reasons))));

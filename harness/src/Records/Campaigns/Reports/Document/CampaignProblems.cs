@@ -28,7 +28,8 @@ internal static class CampaignProblems
             .. counts,
             .. promises,
             .. result.Undecided.Select(Describe),
-            .. result.Incomplete.Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
+            .. result.Incomplete.Concat(UntestedFeatures.List(result))
+                .Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
         ];
         var bugs = Group([.. result.StageReports.SelectMany(stage => stage.Problems)], causes.Select(Describe));
         return [.. bugs.Concat(others).OrderByDescending(item => item.Tone)];
