@@ -73,9 +73,23 @@ internal sealed class CoverageChecker : IChecker
     private static Finding? Stopped(RunEvent happened) => happened switch
     {
         { Kind: RunEventKind.Note, Name: RunNote.CutShort } =>
-            new Finding(CoverageKinds.CutShort, string.Create(CultureInfo.InvariantCulture, $"The user stopped the run after {happened.Time / 1e9:0.0} s, before its plan had finished.")) { IsDoubt = true },
+            new Finding(
+                CoverageKinds.CutShort,
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The user stopped the run after {happened.Time / 1e9:0.0} s, before its plan had finished."))
+            {
+                IsDoubt = true,
+            },
         { Kind: RunEventKind.Note, Name: RunNote.Abandoned } =>
-            new Finding(CoverageKinds.Abandoned, string.Create(CultureInfo.InvariantCulture, $"The user aborted the run after {happened.Time / 1e9:0.0} s, so its disks were not captured.")) { IsDoubt = true },
+            new Finding(
+                CoverageKinds.Abandoned,
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The user aborted the run after {happened.Time / 1e9:0.0} s, so its disks were not captured."))
+            {
+                IsDoubt = true,
+            },
         { Data: PlanStuck stuck } =>
             new Finding(CoverageKinds.PlanStuck, $"The rest of the plan was abandoned: {stuck.Describe()}.")
             {

@@ -38,5 +38,14 @@ internal sealed class ErrorCodeChecker : IChecker
     }
 
     private static Finding Explain(Operation operation) =>
-        new(RunKinds.BareError, $"{operation.Node} replied to a {operation.Function} with an error that has no error code: {operation.Error}") { Node = operation.Node, Key = operation.Key, Time = operation.Time, Operations = [operation.Index] };
+        new(
+            RunKinds.BareError,
+            $"{operation.Node} replied to a {operation.Function} with an error that has no error code: "
+                + $"{operation.Error}")
+        {
+            Node = operation.Node,
+            Key = operation.Key,
+            Time = operation.Time,
+            Operations = [operation.Index],
+        };
 }

@@ -30,7 +30,11 @@ internal static class MechanismCatalogue
     /// The failure mode of a group of stale reads that all came from one node. It is never assigned to a finding on its
     /// own.
     /// </summary>
-    public static Mechanism NodeBehind { get; } = new("node-behind", "one node served older values than the others", "a lagging node forwards the read to the leader or returns an error", MechanismScope.Key);
+    public static Mechanism NodeBehind { get; } = new(
+        "node-behind",
+        "one node served older values than the others",
+        "a lagging node forwards the read to the leader or returns an error",
+        MechanismScope.Key);
 
     public static ImmutableArray<Mechanism> All { get; } = [.. KindCatalogue.Read<Mechanism>(typeof(RankedMechanisms))];
 

@@ -9,7 +9,11 @@ internal sealed class MechanismCatalogueTests
     [Test]
     public void The_catalogue_matches_its_snapshot() => VerifiedText.Is(
         "mechanisms",
-        string.Concat(MechanismCatalogue.All.Prepend(MechanismCatalogue.NodeBehind).Select(mechanism => $"{mechanism.Name} ({mechanism.Scope}): {mechanism.What}\n  {mechanism.Expected}\n  {string.Join(' ', KindsOf(mechanism))}\n")));
+        string.Concat(
+            MechanismCatalogue.All
+                .Prepend(MechanismCatalogue.NodeBehind)
+                .Select(mechanism => $"{mechanism.Name} ({mechanism.Scope}): {mechanism.What}\n  "
+                    + $"{mechanism.Expected}\n  {string.Join(' ', KindsOf(mechanism))}\n")));
 
     [Test]
     public void Every_failure_mode_describes_the_correct_behaviour() => Assert.That(

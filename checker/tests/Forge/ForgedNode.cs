@@ -65,7 +65,11 @@ internal sealed class ForgedNode(ForgedCluster cluster, string name)
     {
         var wal = new ForgedWal();
         foreach (var entry in Log)
-            _ = entry.Commit is { } known ? wal.Append(3, [.. ForgedWal.Field(1, entry.Term), .. ForgedWal.Field(3, known)]) : entry.IsSnapshot ? wal.Append(5, [.. ForgedWal.Field(1, entry.Index), .. ForgedWal.Field(2, entry.Term)]) : wal.Entry(entry.Term, entry.Index, entry.Data);
+            _ = entry.Commit is { } known
+                ? wal.Append(3, [.. ForgedWal.Field(1, entry.Term), .. ForgedWal.Field(3, known)])
+                : entry.IsSnapshot
+                ? wal.Append(5, [.. ForgedWal.Field(1, entry.Index), .. ForgedWal.Field(2, entry.Term)])
+                : wal.Entry(entry.Term, entry.Index, entry.Data);
         if (Commit is { } commit)
             wal.Append(3, [.. ForgedWal.Field(1, Log.Count == 0 ? 0 : Log[^1].Term), .. ForgedWal.Field(3, commit)]);
         return wal.ToArray();

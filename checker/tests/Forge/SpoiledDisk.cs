@@ -37,7 +37,11 @@ internal sealed class SpoiledDisk
 
     public byte[] Bytes(string path) => Captured.Bytes(_files[path]);
 
-    public void Write(string path, byte[] content) => _files[path] = new DiskFile(path, content.Length, () => new MemoryStream(content, writable: false)) { Mode = _files.GetValueOrDefault(path)?.Mode };
+    public void Write(string path, byte[] content) =>
+        _files[path] = new DiskFile(
+            path,
+            content.Length,
+            () => new MemoryStream(content, writable: false)) { Mode = _files.GetValueOrDefault(path)?.Mode };
 
     public void Remove(string part)
     {

@@ -52,7 +52,10 @@ public sealed class ElastickvClusterBuilder
 
     /// <summary>Sets the 32-byte key-encryption key. Implies <c>WithEncryption</c>.</summary>
     public ElastickvClusterBuilder WithKek(ReadOnlyMemory<byte> kek) =>
-        kek.Length == ClusterConfiguration.KekSize ? new(_configuration with { IsEncrypted = true, Kek = kek.ToArray() }) : throw new ArgumentException($"a KEK has {ClusterConfiguration.KekSize} bytes, not {kek.Length}", nameof(kek));
+        kek.Length == ClusterConfiguration.KekSize
+            ? new(_configuration with { IsEncrypted = true, Kek = kek.ToArray() })
+            : throw new ArgumentException(
+                $"a KEK has {ClusterConfiguration.KekSize} bytes, not {kek.Length}", nameof(kek));
 
     public ElastickvClusterBuilder WithEnvironment(string name, string value) => new(_configuration with { Environment = _configuration.Environment.SetItem(name, value) });
 

@@ -20,7 +20,8 @@ public sealed class ElastickvNode
     /// on an unread SUBSCRIBE.
     /// </summary>
     private const string ClientSettings =
-        "protocol=resp2,abortConnect=false,tieBreaker=,configChannel=,setlib=false,$INFO=,$CONFIG=,$CLUSTER=,$ECHO=,$SUBSCRIBE=,$UNSUBSCRIBE=,$PSUBSCRIBE=,$PUBLISH=,$HELLO=,$CLIENT=,$SENTINEL=,$ROLE=,$TIME=";
+        "protocol=resp2,abortConnect=false,tieBreaker=,configChannel=,setlib=false,$INFO=,$CONFIG=,$CLUSTER=,$ECHO=,"
+        + "$SUBSCRIBE=,$UNSUBSCRIBE=,$PSUBSCRIBE=,$PUBLISH=,$HELLO=,$CLIENT=,$SENTINEL=,$ROLE=,$TIME=";
 
     private readonly Func<int, IPEndPoint> _endpoint;
 

@@ -89,7 +89,17 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
 
     public Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken)
     {
-        Calls.Add(string.Join(' ', new[] { change.Joins ? "join" : "found", change.Without.IsEmpty ? "" : $"without {string.Join(',', change.Without)}", change.Keks is { } keks ? $"{keks} KEK" : "", "from now on" }.Where(word => word.Length > 0)));
+        Calls.Add(
+            string.Join(
+                ' ',
+                new[]
+                {
+                    change.Joins ? "join" : "found",
+                    change.Without.IsEmpty ? "" : $"without {string.Join(',', change.Without)}",
+                    change.Keks is { } keks ? $"{keks} KEK" : "",
+                    "from now on",
+                }
+                    .Where(word => word.Length > 0)));
         return Task.CompletedTask;
     }
 

@@ -23,5 +23,8 @@ internal sealed record Upgrade : FlaglessFault
 
     protected override ImmutableArray<string> Without => EncryptionFlags.All;
 
-    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0.5, 1.5), RestartTime) with { Behind = RolloutAction.ConfirmCapability };
+    public override Episode PlanEpisode(Chance chance) => Episode.Of(
+        this with { Targets = [chance.AnyNode()] },
+        chance.Seconds(0.5, 1.5),
+        RestartTime) with { Behind = RolloutAction.ConfirmCapability };
 }

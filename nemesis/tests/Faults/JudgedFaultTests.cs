@@ -16,7 +16,16 @@ internal class JudgedFaultTests : FaultFixture
 {
     private static readonly Fault[] Misstarts = [new WipeSidecar(), new RollbackSidecar(), new ForgedSidecar(), new WrongKek(), new DroppedFlags(), new NewKek { Alone = true }];
 
-    private static readonly Fault[] Calls = [new AdminMisdirected(), new AdminForged(), new AdminRandom { Calls = 100 }, new AdminEarly(), new IncapableMember(), new IncapableNewcomer(), new AdminTwice { Action = RolloutAction.Bootstrap }];
+    private static readonly Fault[] Calls =
+    [
+        new AdminMisdirected(),
+        new AdminForged(),
+        new AdminRandom { Calls = 100 },
+        new AdminEarly(),
+        new IncapableMember(),
+        new IncapableNewcomer(),
+        new AdminTwice { Action = RolloutAction.Bootstrap },
+    ];
 
     /// <summary>The faults that are shown here.</summary>
     public static IEnumerable<string> Names => [.. Misstarts.Concat(Calls).Select(fault => fault.Name), new KillAtStep().Name, new WriteError().Name];

@@ -102,7 +102,11 @@ internal class LinkFaultTests : FaultFixture
     {
         var fault = On("n2", new SnapshotLag());
         await BeginAsync(fault);
-        Control.Position = node => new LogPosition(1100, 1100) { Logged = node.Id == "n2" ? logged : 1100, Snapshot = node.Id == "n2" && !Cluster.MemoryNetwork.IsCut("n2") ? snapshotAfterwards : 1000 };
+        Control.Position = node => new LogPosition(1100, 1100)
+        {
+            Logged = node.Id == "n2" ? logged : 1100,
+            Snapshot = node.Id == "n2" && !Cluster.MemoryNetwork.IsCut("n2") ? snapshotAfterwards : 1000,
+        };
         await fault.EndAsync(Scene, default);
 
         Assert.That(Events.Names(RunEventKind.Note), Is.EqualTo(new[] { note }), string.Join("; ", Events.Details(RunEventKind.Note)));

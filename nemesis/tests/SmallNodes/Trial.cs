@@ -81,7 +81,8 @@ internal static class Trial
         using var watching = new CancellationTokenSource();
         var watch = new ExitWatch(cluster, keeper, events.Timeline, time).WatchAsync(watching.Token);
         using var working = new CancellationTokenSource();
-        var work = new WorkerPool(cluster, workload, history, numbers, (ClientGate)scene.Clients, time).RunAsync(PlanSample.Settings with { Rate = 300, Concurrency = 6 }, new SeededRandom(7), working.Token);
+        var work = new WorkerPool(cluster, workload, history, numbers, (ClientGate)scene.Clients, time).RunAsync(
+            PlanSample.Settings with { Rate = 300, Concurrency = 6 }, new SeededRandom(7), working.Token);
         await Task.WhenAll(Task.Delay(Calm), Eventually.IsTrue(() => cluster.Nodes.All(HasServed), "all nodes serve"));
         foreach (var fault in faults)
         {

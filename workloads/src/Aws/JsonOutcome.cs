@@ -11,7 +11,16 @@ namespace Elastickv.Jepsen.Workloads.Aws;
 /// </summary>
 internal static class JsonOutcome
 {
-    private static readonly ImmutableArray<string> IndeterminateMessages = ["not leader", "leadership lost", "leadership transfer", "context deadline exceeded", "context canceled", "i/o timeout", "connection re"];
+    private static readonly ImmutableArray<string> IndeterminateMessages =
+    [
+        "not leader",
+        "leadership lost",
+        "leadership transfer",
+        "context deadline exceeded",
+        "context canceled",
+        "i/o timeout",
+        "connection re",
+    ];
 
     /// <param name="isRead">Whether the request is a read, for which every error response is <c>fail</c>.</param>
     public static OperationType Of(Exception error, bool isRead)

@@ -31,7 +31,10 @@ internal sealed class CanaryList(CanaryCodec codec, Func<Operation, MixPart?> ow
         _open.Remove(operation.Process);
         if (owner(operation) is not { } part)
             return;
-        var written = part.Workload.Written(operation.Key, operation.Function, operation.Value).Where(one => one.Key is not null).SelectMany(one => Find(part, operation, one.Key!, one.Value)).ToList();
+        var written = part.Workload.Written(operation.Key, operation.Function, operation.Value)
+            .Where(one => one.Key is not null)
+            .SelectMany(one => Find(part, operation, one.Key!, one.Value))
+            .ToList();
         if (written.Count == 0)
             return;
         _open[operation.Process] = [.. Enumerable.Range(_canaries.Count, written.Count)];

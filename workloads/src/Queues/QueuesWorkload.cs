@@ -121,7 +121,11 @@ internal sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
         FunctionName.Dequeue when PopsFromHead(invocation) => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("LPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Dequeue => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("RPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Drain => session.TransactAsync(
-            invocation, RedisAccess.Write, [RespCommand.Of("LRANGE", invocation.Key!, "0", "-1"), RespCommand.Of("DEL", invocation.Key!)], replies => Drained(replies, PopsFromHead(invocation)), cancellationToken),
+            invocation,
+            RedisAccess.Write,
+            [RespCommand.Of("LRANGE", invocation.Key!, "0", "-1"), RespCommand.Of("DEL", invocation.Key!)],
+            replies => Drained(replies, PopsFromHead(invocation)),
+            cancellationToken),
         _ => throw Unknown(invocation),
     };
 

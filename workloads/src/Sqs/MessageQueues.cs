@@ -55,7 +55,14 @@ internal sealed class MessageQueues(IPEndPoint server, TimeSpan limit, Concurren
         // A receive counts as a read: a message is redelivered if the response is lost.
         var answer = await CallQueueAsync(queue, isRead: true, async (address, stop) =>
         {
-            var received = await _client.ReceiveMessageAsync(new ReceiveMessageRequest { QueueUrl = address, MaxNumberOfMessages = 1, VisibilityTimeout = (int)MessageVisibility.Promised.TotalSeconds }, stop);
+            var received = await _client.ReceiveMessageAsync(
+                new ReceiveMessageRequest
+                {
+                    QueueUrl = address,
+                    MaxNumberOfMessages = 1,
+                    VisibilityTimeout = (int)MessageVisibility.Promised.TotalSeconds,
+                },
+                stop);
             message = received.Messages?.FirstOrDefault();
             return message?.Body;
         }, cancellationToken);

@@ -53,7 +53,9 @@ internal sealed class HistoryMeasurement
 
     private static async Task CheckAsync(WorkloadKind kind, string path, string[] model)
     {
-        var arguments = new ProcessStartInfo(Path.Combine(DocumentedModels.Root, "artifacts/bin/elastickv-jepsen"), ["check", "--json", "--timeout", "600", "--memory", "8192", "--model", .. model, path])
+        var arguments = new ProcessStartInfo(
+            Path.Combine(DocumentedModels.Root, "artifacts/bin/elastickv-jepsen"),
+            ["check", "--json", "--timeout", "600", "--memory", "8192", "--model", .. model, path])
         {
             RedirectStandardOutput = true,
             UseShellExecute = false,
@@ -64,7 +66,9 @@ internal sealed class HistoryMeasurement
         var (parse, bytes) = (answer.GetProperty("parseSeconds").GetDouble(), new FileInfo(path).Length);
         await TestContext.Progress.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
-            $"  history of {kind.Name,-12} {model[0],-14} {answer.GetProperty("events"),8} events  {bytes / 1e6,5:0} MB  read in {parse,6:0.00} s, {bytes / parse / 1e6,4:0} MB/s  judged in {answer.GetProperty("checkSeconds").GetDouble(),6:0.00} s  {answer.GetProperty("verdict")}"));
+            $"  history of {kind.Name,-12} {model[0],-14} {answer.GetProperty("events"),8} events  {bytes / 1e6,5:0} "
+                + $"MB  read in {parse,6:0.00} s, {bytes / parse / 1e6,4:0} MB/s  judged in "
+                + $"{answer.GetProperty("checkSeconds").GetDouble(),6:0.00} s  {answer.GetProperty("verdict")}"));
         Assert.That(answer.GetProperty("verdict").GetString(), Is.EqualTo("valid"), $"{answer}");
     }
 }

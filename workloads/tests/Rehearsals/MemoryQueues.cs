@@ -10,7 +10,9 @@ internal sealed class MemoryQueues(IRedisClient connection) : IMessageQueues
 {
     public bool IsUsable => !connection.IsLost;
 
-    public Task<MessageAnswer> SendAsync(string queue, string group, string body, CancellationToken cancellationToken) => AskAsync(RespCommand.Of("SENDMESSAGE", queue, group, body), cancellationToken);
+    public Task<MessageAnswer> SendAsync(
+        string queue, string group, string body, CancellationToken cancellationToken) =>
+        AskAsync(RespCommand.Of("SENDMESSAGE", queue, group, body), cancellationToken);
 
     public async Task<MessageAnswer> ReceiveAsync(string queue, CancellationToken cancellationToken)
     {

@@ -39,7 +39,8 @@ internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mut
     {
         var score = ScoreOf(part);
         var kinds = Surviving(part.Drawn).ToLookup(mutant => reasons.GetValueOrDefault(mutant.Id)?.Kind ?? "");
-        return $"| {(part.Area.Length > 0 ? part.Area : "the whole checker")} | {score.Population} | {score.Tried} | {score.Noticed} | {score} | {part.Bar * 100:0} %{(score.Meets(part.Bar) ? "" : ", **missed**")} | "
+        return $"| {(part.Area.Length > 0 ? part.Area : "the whole checker")} | {score.Population} | {score.Tried} | "
+            + $"{score.Noticed} | {score} | {part.Bar * 100:0} %{(score.Meets(part.Bar) ? "" : ", **missed**")} | "
             + $"{string.Join(" | ", Reason.Kinds.Append("").Select(kind => kinds[kind].Count()))} |";
     }
 

@@ -28,9 +28,20 @@ internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
         var replies = new ConcurrentDictionary<TestName, Reply>();
         var steps = (long)(MostSteps * Math.Max(1, patience));
         crew.Do("tests", names, (worker, name) => replies[name] = Ask(worker, new(name, Steps: steps) { Covers = true }));
-        var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung).Select(name => $"{name.FullName} fails without a mutant; fix that first: {replies[name].Message?.Trim()}").ToList();
+        var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung)
+            .Select(name => $"{name.FullName} fails without a mutant; fix that first: {replies[name].Message?.Trim()}")
+            .ToList();
         return failures.Count == 0
-            ? new Coverage([.. names.Select(name => new CoveringTest(name, replies[name].Steps, replies[name].Seconds, replies[name].Reached, replies[name].Ending == Ending.CutOff))], [.. survey.Reached])
+            ? new Coverage(
+                [
+                    .. names.Select(name => new CoveringTest(
+                        name,
+                        replies[name].Steps,
+                        replies[name].Seconds,
+                        replies[name].Reached,
+                        replies[name].Ending == Ending.CutOff)),
+                ],
+                [.. survey.Reached])
             : throw new InvalidDataException(string.Join('\n', failures));
     }
 

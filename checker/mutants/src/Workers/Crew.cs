@@ -16,7 +16,12 @@ internal sealed class Crew(IReadOnlyList<IWorker> workers, TextWriter progress)
     {
         var waiting = new ConcurrentQueue<TJob>(jobs);
         var clock = Stopwatch.StartNew();
-        using var timer = new Timer(_ => progress.WriteLine($"{jobs.Count - waiting.Count} of {jobs.Count} {what} after {clock.Elapsed.TotalSeconds:0} s"), state: null, ProgressInterval, ProgressInterval);
+        using var timer = new Timer(
+            _ => progress.WriteLine(
+                $"{jobs.Count - waiting.Count} of {jobs.Count} {what} after {clock.Elapsed.TotalSeconds:0} s"),
+            state: null,
+            ProgressInterval,
+            ProgressInterval);
         Task.WhenAll(workers.Select(worker => Task.Factory.StartNew(() => Drain(worker), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default))).GetAwaiter().GetResult();
 
         void Drain(IWorker worker)

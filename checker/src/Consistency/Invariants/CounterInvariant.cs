@@ -37,7 +37,10 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
         if (bounds.CanExplain(call))
             return;
         var (least, most) = bounds.Of(call);
-        observations.Violation(HistoryKinds.OutOfBounds, $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));
+        observations.Violation(
+            HistoryKinds.OutOfBounds,
+            $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.",
+            observations.HasViolations ? [call] : Proof(table, call, least, most));
     }
 
     /// <summary>

@@ -133,7 +133,11 @@ internal sealed class SetHistory
         if (allowStale)
             observations.Count("stale");
         else
-            observations.Violation(HistoryKinds.Stale, $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, which began at {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
+            observations.Violation(
+                HistoryKinds.Stale,
+                $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, "
+                    + $"which began at {At(read)}, did not see it yet.",
+                [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
     }
 
     /// <summary>Returns the calls that prove that an element was added, then the read that missed it.</summary>

@@ -140,5 +140,13 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
     };
 
     private void Record(Operation cause, OperationType type, int process, MemberCall call, OperationValue score) =>
-        (names.IsCounter(cause.Key ?? "", call.Member) ? Counters : Registers).Add(cause with { Type = type, Process = process, Function = call.Function, Key = $"{cause.Key}.{call.Member}", Value = score });
+        (names.IsCounter(cause.Key ?? "", call.Member) ? Counters : Registers).Add(
+            cause with
+            {
+                Type = type,
+                Process = process,
+                Function = call.Function,
+                Key = $"{cause.Key}.{call.Member}",
+                Value = score,
+            });
 }

@@ -90,7 +90,15 @@ internal sealed class MissingParts(
         if (SmallFiles.FindUnlisted(file) is { } format)
             notes.UnknownFormat(image, file.Path, 0, format);
         else if (SmallFiles.IsDamaged(file) || PebbleFolder.IsDamaged(file))
-            notes.Doubt(new Finding(EvidenceKinds.Unreadable, $"{file.Path} of {image.Node} cannot be read, so its contents were not checked") { Node = image.Node, Capture = image.Label, File = file.Path });
+            notes.Doubt(
+                new Finding(
+                    EvidenceKinds.Unreadable,
+                    $"{file.Path} of {image.Node} cannot be read, so its contents were not checked")
+                {
+                    Node = image.Node,
+                    Capture = image.Label,
+                    File = file.Path,
+                });
     }
 
     private void Missing(DiskImage image, string what) =>

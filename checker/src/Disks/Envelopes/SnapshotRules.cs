@@ -50,7 +50,11 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
 
             if (token is null)
             {
-                notes.Doubt(new Finding(EvidenceKinds.Unreadable, $"the Raft snapshot {file.Name} of {image.Node} is damaged, so its contents were not compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
+                notes.Doubt(
+                    new Finding(
+                        EvidenceKinds.Unreadable,
+                        $"the Raft snapshot {file.Name} of {image.Node} is damaged, so its contents were not "
+                            + $"compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
                 continue;
             }
 

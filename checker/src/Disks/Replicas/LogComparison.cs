@@ -43,7 +43,11 @@ internal sealed class LogComparison(AuditNotes notes)
     }
 
     private void Found(DiskImage image, WalEntry entry, ulong term, DiskImage other) => notes.Violation(ReplicaKinds.LogDiffers, image.Node, kind => new Finding(
-        kind, $"entry {entry.Index} is committed on {image.Node} and on {other.Node}, but it " + (term == entry.Term ? "has different contents on each" : $"has term {entry.Term} on one and term {term} on the other"))
+        kind,
+        $"entry {entry.Index} is committed on {image.Node} and on {other.Node}, but it "
+            + (term == entry.Term
+                ? "has different contents on each"
+                : $"has term {entry.Term} on one and term {term} on the other"))
     {
         Node = image.Node,
         Capture = image.Label,

@@ -30,6 +30,9 @@ internal static class RebuiltSidecars
     {
         var node = rebuilt.Happened.Nodes[0];
         var keys = string.Join(" and ", missing);
-        return new Finding(KeyStateKinds.RebuiltWithoutKey, $"the sidecar that {node} rebuilt from its leader at {rebuilt.Happened.Time / 1e9:0.0} s is missing key {keys}, which the lost sidecar had") { Node = node, Key = $"keys.{missing[0]}" };
+        return new Finding(
+            KeyStateKinds.RebuiltWithoutKey,
+            $"the sidecar that {node} rebuilt from its leader at {rebuilt.Happened.Time / 1e9:0.0} s is missing key "
+                + $"{keys}, which the lost sidecar had") { Node = node, Key = $"keys.{missing[0]}" };
     }
 }

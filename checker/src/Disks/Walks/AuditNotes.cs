@@ -72,7 +72,11 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     public void KeyNotKnown(DiskImage image, string file, string what, uint keyId)
     {
         if (_keysNotKnown.Add((image, what, keyId)))
-            Doubt(new Finding(EvidenceKinds.KeyNotKnown, $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the available sidecars") { Node = image.Node, Capture = image.Label, File = file });
+            Doubt(
+                new Finding(
+                    EvidenceKinds.KeyNotKnown,
+                    $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the "
+                        + $"available sidecars") { Node = image.Node, Capture = image.Label, File = file });
     }
 
     public static bool EveryKey(string _) => true;
@@ -219,7 +223,11 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     }
 
     private IEnumerable<Finding> Ordered(List<Finding> findings) =>
-        findings.Concat(findings.Select(finding => (finding.Kind, finding.Node)).Distinct().Where(kind => _seen.GetValueOrDefault(kind) > MaxListedPerKind).Select(kind => More(kind, findings[0].IsDoubt)));
+        findings.Concat(
+            findings.Select(finding => (finding.Kind, finding.Node))
+                .Distinct()
+                .Where(kind => _seen.GetValueOrDefault(kind) > MaxListedPerKind)
+                .Select(kind => More(kind, findings[0].IsDoubt)));
 
     private Finding More((string Kind, string? Node) kind, bool isDoubt) =>
         new(kind.Kind, $"{_seen[kind] - MaxListedPerKind} more findings of this kind")

@@ -101,7 +101,11 @@ internal sealed class TarImage : IDisposable
 
         // Folder names already appear in their files' paths.
         var folders = _files.SelectMany(file => Enumerable.Range(0, file.Path.Length).Where(i => file.Path[i] == '/').Select(i => file.Path[..i])).ToHashSet(StringComparer.Ordinal);
-        Beside = [.. tar.Beside.Select(beside => DiskFile.Of(Normalise(beside.Name), beside.Content)).Where(beside => beside.Path.Length > 0 && !(beside.Length == 0 && folders.Contains(beside.Path)))];
+        Beside =
+        [
+            .. tar.Beside.Select(beside => DiskFile.Of(Normalise(beside.Name), beside.Content))
+                .Where(beside => beside.Path.Length > 0 && !(beside.Length == 0 && folders.Contains(beside.Path))),
+        ];
         Unseen = [.. tar.Links.Where(link => !LeadsInside(link)).Select(link =>
             $"{Normalise(link.Name)} is a link to {link.Target}, which is not in the archive: pass that path as well")];
     }

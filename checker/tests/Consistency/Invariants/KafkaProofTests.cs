@@ -29,7 +29,13 @@ internal sealed class KafkaProofTests
                 foreach (var operation in violation.Operations)
                 {
                     var without = Only(history, violation.Operations.Remove(operation));
-                    Assert.That(Check(without).Findings.Where(finding => finding.Kind == violation.Kind).Select(finding => finding.Message).Intersect(all.Findings.Select(finding => finding.Message)), Is.Empty, () => $"#{operation}: {Describe(seed, violation, history)}");
+                    Assert.That(
+                        Check(without).Findings
+                            .Where(finding => finding.Kind == violation.Kind)
+                            .Select(finding => finding.Message)
+                            .Intersect(all.Findings.Select(finding => finding.Message)),
+                        Is.Empty,
+                        () => $"#{operation}: {Describe(seed, violation, history)}");
                 }
             }
         }

@@ -20,7 +20,12 @@ internal sealed class SetFullTests
     [Test]
     public void An_acknowledged_element_that_the_last_read_misses_is_lost()
     {
-        var result = Check("set-full", new HistoryBuilder().Does("add", 1, 0, 2 * Second).Does("add", 2, 0, Second).Does("read", Set(1, 2), 3 * Second, 4 * Second).Does("read", Set(2), 5 * Second, 6 * Second));
+        var result = Check(
+            "set-full",
+            new HistoryBuilder().Does("add", 1, 0, 2 * Second)
+                .Does("add", 2, 0, Second)
+                .Does("read", Set(1, 2), 3 * Second, 4 * Second)
+                .Does("read", Set(2), 5 * Second, 6 * Second));
 
         IsOnly("lost", result);
         Assert.That(result.Findings[0].Message, Does.Contain("1 is lost").And.Contain("confirmed at 2.000 s").And.Contain("which began at 3.000 s").And.Contain("began at 5.000 s"));

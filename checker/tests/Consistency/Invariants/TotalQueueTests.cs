@@ -10,7 +10,10 @@ internal sealed class TotalQueueTests
     private static HistoryBuilder Two => new HistoryBuilder().Does("enqueue", 1, 0, 1).Does("enqueue", 2, 2, 3);
 
     [Test]
-    public void A_queue_that_returns_every_enqueued_element_is_valid() => Assert.That(Check("total-queue", Two.Does("dequeue", 1, 4, 5).Does("drain", List(2), 6, 7)).Verdict, Is.EqualTo(Verdict.Valid));
+    public void A_queue_that_returns_every_enqueued_element_is_valid() =>
+        Assert.That(
+            Check("total-queue", Two.Does("dequeue", 1, 4, 5).Does("drain", List(2), 6, 7)).Verdict,
+            Is.EqualTo(Verdict.Valid));
 
     [Test]
     public void An_element_still_missing_after_a_drain_is_lost() => IsOnly("lost", Check("total-queue", Two.Does("dequeue", 2, 4, 5).Does("drain", List(), 6, 7)));

@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>
 /// Each specification, call by call. A call is written <c>enqueue 1</c>, with a question mark where its outcome is not known; behind it stands the state that it leaves, <c>no</c> where it
-/// cannot have happened, <c>unknown</c> where the model has no call with such a value, or <c>foreign</c> where it has no such function. Marks before the call: <c>r</c> for one that changes nothing, <c>o</c> for one that says something of the state before.
+/// cannot have happened, <c>unknown</c> where the model has no call with such a value, or <c>foreign</c> where it has
+/// no such function. Marks before the call: <c>r</c> for one that changes nothing, <c>o</c> for one that says something
+/// of the state before.
 /// </summary>
 internal sealed class ModelTests
 {
@@ -22,33 +24,94 @@ internal sealed class ModelTests
     [Test]
     public void Counter() => Tell(
         new CounterModel(), "counter", "0",
-        "ro read nil -> 0", "ro read 0 -> 0", " add 5 -> 5", "ro read nil -> no", "ro read 5 -> 5", " add -7 -> -2", "o incr -1 -> -1", "o incr 5 -> no", " incr nil -> 0", "o incr 9? -> 1", " add nil -> unknown",
+        "ro read nil -> 0",
+        "ro read 0 -> 0",
+        " add 5 -> 5",
+        "ro read nil -> no",
+        "ro read 5 -> 5",
+        " add -7 -> -2",
+        "o incr -1 -> -1",
+        "o incr 5 -> no",
+        " incr nil -> 0",
+        "o incr 9? -> 1",
+        " add nil -> unknown",
         " add [1] -> unknown", " read [1] -> unknown", " write 1 -> foreign");
 
     [Test]
     public void Set() => Tell(
         new SetModel(), "set", "{}",
-        "ro read nil -> {}", "ro read [] -> {}", " add 2 -> {2}", " add 1 -> {1 2}", " add 1 -> {1 2}", "ro read [2 1] -> {1 2}", "ro read [1] -> no", "ro read [1 1] -> no", "ro read [1 3] -> no", "ro read nil -> no",
+        "ro read nil -> {}",
+        "ro read [] -> {}",
+        " add 2 -> {2}",
+        " add 1 -> {1 2}",
+        " add 1 -> {1 2}",
+        "ro read [2 1] -> {1 2}",
+        "ro read [1] -> no",
+        "ro read [1 1] -> no",
+        "ro read [1 3] -> no",
+        "ro read nil -> no",
         " remove 3 -> {1 2}", " remove 2 -> {1}", " add nil -> unknown", " remove nil -> unknown", " read 1 -> unknown", " write 1 -> foreign");
 
     [Test]
     public void Queue() => Tell(
         new QueueModel(), "queue", "[]",
-        "ro dequeue nil -> []", "o dequeue 1 -> no", " enqueue 2 -> [2]", " enqueue 1 -> [2 1]", "ro dequeue nil -> no", "o dequeue 1 -> no", "o dequeue 2 -> [1]", " enqueue 3 -> [1 3]", " enqueue 4 -> [1 3 4]",
+        "ro dequeue nil -> []",
+        "o dequeue 1 -> no",
+        " enqueue 2 -> [2]",
+        " enqueue 1 -> [2 1]",
+        "ro dequeue nil -> no",
+        "o dequeue 1 -> no",
+        "o dequeue 2 -> [1]",
+        " enqueue 3 -> [1 3]",
+        " enqueue 4 -> [1 3 4]",
         "o dequeue nil? -> [3 4]", "o drain [4 3] -> no", "o drain [3] -> no", "o drain [3 4 5] -> no", "o drain [3 4] -> []", "o dequeue nil? -> []", " enqueue 1 -> [1]", "o drain nil? -> []",
         " enqueue nil -> unknown", " drain 1 -> unknown", " add 1 -> foreign");
 
     [Test]
     public void The_unordered_queue_model_has_the_expected_transitions() => Tell(
         new UnorderedQueueModel(), "unordered-queue", "{}",
-        "ro dequeue nil -> {}", "o dequeue 1 -> no", " enqueue 2 -> {2}", " enqueue 1 -> {1 2}", " enqueue 1 -> {1 1 2}", "ro dequeue nil -> no", "o dequeue 3 -> no", "o dequeue 1 -> {1 2}", "o drain [1] -> no",
-        "o drain [1 1] -> no", "o drain [2 1] -> {}", "o dequeue nil? -> {}", " enqueue 7 -> {7}", "o dequeue nil? -> {}", " enqueue 1 -> {1}", "o drain nil? -> {}", " enqueue nil -> unknown", " add 1 -> foreign");
+        "ro dequeue nil -> {}",
+        "o dequeue 1 -> no",
+        " enqueue 2 -> {2}",
+        " enqueue 1 -> {1 2}",
+        " enqueue 1 -> {1 1 2}",
+        "ro dequeue nil -> no",
+        "o dequeue 3 -> no",
+        "o dequeue 1 -> {1 2}",
+        "o drain [1] -> no",
+        "o drain [1 1] -> no",
+        "o drain [2 1] -> {}",
+        "o dequeue nil? -> {}",
+        " enqueue 7 -> {7}",
+        "o dequeue nil? -> {}",
+        " enqueue 1 -> {1}",
+        "o drain nil? -> {}",
+        " enqueue nil -> unknown",
+        " add 1 -> foreign");
 
     [Test]
     public void The_message_group_model_has_the_expected_transitions() => Tell(
         new MessageGroupModel(), "message-group", "[]",
-        "ro receive nil -> []", "ro receive 1 -> no", " send 1 -> [1]", " send 2 -> [1 2]", "ro receive nil -> [1 2]", "ro receive 1 -> [1 2]", "ro receive 2 -> no", " delete 2 -> no", " delete 3 -> [1 2]", " delete 1 -> [2]",
-        " delete 1 -> [2]", "o drain [1 2] -> no", "o drain [3] -> no", "o drain [2] -> []", " send 4 -> [4]", "o drain nil? -> []", " send nil -> unknown", " delete nil -> unknown", " drain 1 -> unknown", " enqueue 1 -> foreign");
+        "ro receive nil -> []",
+        "ro receive 1 -> no",
+        " send 1 -> [1]",
+        " send 2 -> [1 2]",
+        "ro receive nil -> [1 2]",
+        "ro receive 1 -> [1 2]",
+        "ro receive 2 -> no",
+        " delete 2 -> no",
+        " delete 3 -> [1 2]",
+        " delete 1 -> [2]",
+        " delete 1 -> [2]",
+        "o drain [1 2] -> no",
+        "o drain [3] -> no",
+        "o drain [2] -> []",
+        " send 4 -> [4]",
+        "o drain nil? -> []",
+        " send nil -> unknown",
+        " delete nil -> unknown",
+        " drain 1 -> unknown",
+        " enqueue 1 -> foreign");
 
     [Test]
     public void Mutex() => Tell(
@@ -57,18 +120,47 @@ internal sealed class ModelTests
     [Test]
     public void The_key_value_model_has_the_expected_transitions() => Tell(
         new KeyValueModel(), "kv", "",
-        "ro get nil -> ", "ro read nil -> ", "ro get a -> no", " put a -> a", " append b -> ab", "ro get ab -> ab", "ro get a -> no", " write c -> c", " append nil -> c", "ro read c -> c", " put [1] -> unknown", " add 1 -> foreign");
+        "ro get nil -> ",
+        "ro read nil -> ",
+        "ro get a -> no",
+        " put a -> a",
+        " append b -> ab",
+        "ro get ab -> ab",
+        "ro get a -> no",
+        " write c -> c",
+        " append nil -> c",
+        "ro read c -> c",
+        " put [1] -> unknown",
+        " add 1 -> foreign");
 
     [Test]
     public void The_multi_register_model_has_the_expected_transitions() => Tell(
         new MultiRegisterModel(0), "multi-register", "{}",
-        "ro txn [[r x 0]] -> {}", "ro txn [[read x 1]] -> no", " txn [[w x 1] [write y 2]] -> {x 1, y 2}", "o txn [[r x 1] [w x 3] [r x 3]] -> {x 3, y 2}", "o txn [[w x 4] [r x 3]] -> no", "ro read [[x 3] [y 2]] -> {x 3, y 2}",
-        "ro read [[x 3] [y 3]] -> no", "ro read [[x nil]] -> no", " write [[x 5]] -> {x 5, y 2}", "o txn [[r x 7] [w x 7]]? -> {x 7, y 2}", "r txn [] -> {x 7, y 2}", " txn [[r x]] -> unknown", " txn [[cas x 1]] -> unknown", " read [[x 1 2]] -> unknown",
+        "ro txn [[r x 0]] -> {}",
+        "ro txn [[read x 1]] -> no",
+        " txn [[w x 1] [write y 2]] -> {x 1, y 2}",
+        "o txn [[r x 1] [w x 3] [r x 3]] -> {x 3, y 2}",
+        "o txn [[w x 4] [r x 3]] -> no",
+        "ro read [[x 3] [y 2]] -> {x 3, y 2}",
+        "ro read [[x 3] [y 3]] -> no",
+        "ro read [[x nil]] -> no",
+        " write [[x 5]] -> {x 5, y 2}",
+        "o txn [[r x 7] [w x 7]]? -> {x 7, y 2}",
+        "r txn [] -> {x 7, y 2}",
+        " txn [[r x]] -> unknown",
+        " txn [[cas x 1]] -> unknown",
+        " read [[x 1 2]] -> unknown",
         " read 1 -> unknown", " get [[x 1]] -> unknown");
 
     [Test]
     public void A_nil_read_matches_any_value_when_nil_means_unknown() => Tell(
-        new MultiRegisterModel(0, nilIsUnknown: true), "multi-register", "{}", " write [[x 5]] -> {x 5}", "r read [[x nil]] -> {x 5}", "ro read [[x nil] [x 5]] -> {x 5}", "ro read [[x nil] [x 4]] -> no");
+        new MultiRegisterModel(0, nilIsUnknown: true),
+        "multi-register",
+        "{}",
+        " write [[x 5]] -> {x 5}",
+        "r read [[x nil]] -> {x 5}",
+        "ro read [[x nil] [x 5]] -> {x 5}",
+        "ro read [[x nil] [x 4]] -> no");
 
     /// <summary>Appending never takes anything away, and putting begins anew: so a search knows which texts lead to no read.</summary>
     [TestCase("", "get ab", true)]
@@ -114,7 +206,12 @@ internal sealed class ModelTests
     }
 
     private static TState After<TState>(IModel<TState> model, string calls)
-        where TState : notnull, IEquatable<TState> => calls.Split("; ").Aggregate(model.Initial, (state, call) => model.Step(state, Parse(call), out var next) ? next! : throw new ArgumentException(call));
+        where TState : notnull, IEquatable<TState> =>
+            calls.Split("; ")
+                .Aggregate(
+                    model.Initial,
+                    (state, call) =>
+                        model.Step(state, Parse(call), out var next) ? next! : throw new ArgumentException(call));
 
     /// <summary>A call with <c>no</c> leaves the state as it was.</summary>
     private static void Tell<TState>(IModel<TState> model, string name, string initial, params string[] calls)

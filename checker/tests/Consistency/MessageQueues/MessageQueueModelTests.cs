@@ -72,7 +72,9 @@ internal class MessageQueueModelTests
                 : Verdict.Invalid;
             Interlocked.Increment(ref counts[(int)expected]);
             var result = Judge(events);
-            return result.Verdict == expected || (result.Verdict == Verdict.Unknown && result.Looked["reads"] == 0) ? null : $"seed {seed}, expected {expected}, got {result.Verdict}:\n{string.Join('\n', events)}";
+            return result.Verdict == expected || (result.Verdict == Verdict.Unknown && result.Looked["reads"] == 0)
+                ? null
+                : $"seed {seed}, expected {expected}, got {result.Verdict}:\n{string.Join('\n', events)}";
         }).FirstOrDefault(text => text is not null);
 
         Assert.That(disagreement, Is.Null);
@@ -113,7 +115,9 @@ internal class MessageQueueModelTests
         return call.Function == FunctionName.Drain || IsOf(call.Value) ? [call] : [];
     }
 
-    private static CheckResult Judge(IEnumerable<Operation> events) => new ModelChecker("messages", "message-queue").Check(new RunRecord { History = new History([.. events]) }, CancellationToken.None);
+    private static CheckResult Judge(IEnumerable<Operation> events) =>
+        new ModelChecker("messages", "message-queue").Check(
+            new RunRecord { History = new History([.. events]) }, CancellationToken.None);
 
     private void Call(string queue, string function, OperationType outcome, string value)
     {

@@ -34,7 +34,9 @@ internal sealed class SortedSetAgreementTests
             var expected = isRight ? Verdict.Valid : Verdict.Invalid;
             Interlocked.Increment(ref counts[(int)expected]);
             var result = new ModelChecker("scores", "sorted-set").Check(new RunRecord { History = new History([.. events]) }, CancellationToken.None);
-            return result.Verdict == expected || (result.Verdict == Verdict.Unknown && result.Looked["reads"] == 0) ? null : $"seed {seed}, expected {expected}, got {result.Verdict}:\n{string.Join('\n', events)}";
+            return result.Verdict == expected || (result.Verdict == Verdict.Unknown && result.Looked["reads"] == 0)
+                ? null
+                : $"seed {seed}, expected {expected}, got {result.Verdict}:\n{string.Join('\n', events)}";
         }).FirstOrDefault(text => text is not null);
 
         Assert.That(disagreement, Is.Null);
@@ -96,7 +98,9 @@ internal sealed class SortedSetAgreementTests
 
     private static bool IsSorted(Call read) => Pairs(read).SequenceEqual(Pairs(read).OrderBy(pair => pair.Score).ThenBy(pair => pair.Member, StringComparer.Ordinal));
 
-    private static IEnumerable<(string Member, long Score)> Pairs(Call read) => Enumerable.Range(0, Math.Max(0, read.Value.Count)).Select(i => (read.Value[i][0].Text!, read.Value[i][1].Integer!.Value));
+    private static IEnumerable<(string Member, long Score)> Pairs(Call read) =>
+        Enumerable.Range(0, Math.Max(0, read.Value.Count))
+            .Select(i => (read.Value[i][0].Text!, read.Value[i][1].Integer!.Value));
 
     /// <summary>Score 0 is none.</summary>
     private static OperationValue Sorted(params int[] scores) =>

@@ -33,7 +33,11 @@ internal sealed class ExplanationTests
     public void The_picture_matches_its_snapshot()
     {
         var script = new TransactionScript().Ok(0, 10, "append x 1; append y 1").Ok(0, 10, "append x 2; append y 2").Ok(20, 30, "r x [1 2]; r y [2 1]").Ok(40, 50, "r x [1 2 7]");
-        VerifiedText.Is("anomaly-picture", new TransactionChecker(TransactionModel.ListAppend).Check(TransactionTable.Of(TransactionModel.ListAppend, script.ToEvents()), CancellationToken.None).Explanation!.Svg!);
+        VerifiedText.Is(
+            "anomaly-picture",
+            new TransactionChecker(TransactionModel.ListAppend).Check(
+                TransactionTable.Of(TransactionModel.ListAppend, script.ToEvents()),
+                CancellationToken.None).Explanation!.Svg!);
     }
 
     private static string? Explain(TransactionModel model, TransactionScript script) =>

@@ -21,7 +21,9 @@ internal sealed class LargeHistoryTests
 
     /// <summary>Without order in time very much is open: the order that time suggests is tried first.</summary>
     [Test]
-    public void A_large_history_of_a_correct_store_satisfies_weaker_models([Values] TransactionModel model, [Values("serializable", "strong-session-serializable", "snapshot-isolation")] string consistency)
+    public void A_large_history_of_a_correct_store_satisfies_weaker_models(
+        [Values] TransactionModel model,
+        [Values("serializable", "strong-session-serializable", "snapshot-isolation")] string consistency)
     {
         var table = TransactionTable.Of(model, Make(model, seed: 4));
         Assert.That(new TransactionChecker(model, consistency).Check(table, CancellationToken.None).Result.Verdict, Is.EqualTo(Verdict.Valid));

@@ -12,7 +12,19 @@ internal sealed class RecordedRunTests
     public void Other_operations_are_left_out()
     {
         var transactions = new TransactionScript().Ok(0, 1, "w x 1").Ok(2, 3, "r x 7").ToEvents();
-        Operation[] others = [.. new[] { OperationType.Invoke, OperationType.Ok }.Select(type => new Operation { Index = 0, Time = 0, Process = 900, Type = type, Function = FunctionName.Enqueue, Value = 5 })];
+        Operation[] others =
+        [
+            .. new[] { OperationType.Invoke, OperationType.Ok }
+                .Select(type => new Operation
+                {
+                    Index = 0,
+                    Time = 0,
+                    Process = 900,
+                    Type = type,
+                    Function = FunctionName.Enqueue,
+                    Value = 5,
+                }),
+        ];
 
         var result = Check([.. others, .. transactions]);
 
@@ -41,5 +53,10 @@ internal sealed class RecordedRunTests
         () => new TransactionChecker(TransactionModel.RwRegister, "very-consistent"), Throws.ArgumentException.With.Message.StartsWith("\"very-consistent\" is not a consistency model"));
 
     private static CheckResult Check(IEnumerable<Operation> events) =>
-        new TransactionChecker(TransactionModel.RwRegister).Check(new RunRecord { History = new History([.. events.Select((operation, index) => operation with { Index = index })]) }, CancellationToken.None);
+        new TransactionChecker(TransactionModel.RwRegister).Check(
+            new RunRecord
+            {
+                History = new History([.. events.Select((operation, index) => operation with { Index = index })]),
+            },
+            CancellationToken.None);
 }

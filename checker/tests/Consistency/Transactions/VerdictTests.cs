@@ -51,7 +51,14 @@ internal sealed class VerdictTests
     [TestCase(TransactionModel.RwRegister, "w x 1; r x 1")]
     public void Reaching_the_memory_limit_makes_the_verdict_unknown(TransactionModel model, string steps)
     {
-        var table = TransactionTable.Of(model, Enumerable.Range(0, 100).Aggregate(new TransactionScript(), (script, i) => script.Ok(2 * i, (2 * i) + 1, $"{steps.Replace("x", $"x{i}", StringComparison.Ordinal)}")).ToEvents());
+        var table = TransactionTable.Of(
+            model,
+            Enumerable.Range(0, 100)
+                .Aggregate(
+                    new TransactionScript(),
+                    (script, i) =>
+                        script.Ok(2 * i, (2 * i) + 1, $"{steps.Replace("x", $"x{i}", StringComparison.Ordinal)}"))
+                .ToEvents());
         AssertUnknown("memory-limit", new TransactionChecker(model, limits: NoMemory).Check(table, CancellationToken.None));
     }
 

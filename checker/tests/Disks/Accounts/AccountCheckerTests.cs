@@ -116,7 +116,10 @@ internal sealed class AccountCheckerTests
         byte[] record = [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(2, 0), .. ForgedWal.Field(4, Changed())];
         byte[] content = [.. new ForgedWal().Entry(1, 1, [1]).ToArray(preallocated: 0), .. ForgedSnapshot.Little((ulong)record.Length), .. record, .. new byte[600]];
 
-        AssertTold(Check(new Disk("n1").With("data/n1/wal/0000000000000000-0000000000000000.wal", content).Image), "data/n1/wal/0000000000000000-0000000000000000.wal", content.Length - 600 - Changed().Length);
+        AssertTold(
+            Check(new Disk("n1").With("data/n1/wal/0000000000000000-0000000000000000.wal", content).Image),
+            "data/n1/wal/0000000000000000-0000000000000000.wal",
+            content.Length - 600 - Changed().Length);
     }
 
     [Test]

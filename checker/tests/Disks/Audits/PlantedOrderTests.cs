@@ -18,7 +18,12 @@ internal sealed class PlantedOrderTests
         ("snapshots of version 1", "snapshot-header", cluster => cluster["n2"].HeaderCutover = 0),
         ("snapshots with another cutover", "snapshot-header", cluster => cluster["n2"].HeaderCutover = 201),
         ("snapshots with a cutover far away", "snapshot-header", cluster => cluster["n2"].HeaderCutover = 1UL << 63),
-        ("snapshot by another name", "snapshot-header", cluster => cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Single(row => row.Key.AsSpan().SequenceEqual("_meta_applied_index"u8)).Value = ForgedSnapshot.Little(401)),
+        (
+            "snapshot by another name",
+            "snapshot-header",
+            cluster => cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Single(
+                row => row.Key.AsSpan().SequenceEqual("_meta_applied_index"u8)).Value =
+                ForgedSnapshot.Little(401)),
         ("old key active on all nodes", "sidecar-not-as-logged", cluster => Edit(cluster, "\"storage\": 3", "\"storage\": 1")),
         ("old raft key active on all nodes", "sidecar-not-as-logged", cluster => Edit(cluster, "\"raft\": 4", "\"raft\": 2")),
         ("another raft cutover on all nodes", "sidecar-not-as-logged", cluster => Edit(cluster, "cutover_index\": 200", "cutover_index\": 201")),
@@ -97,7 +102,17 @@ internal sealed class PlantedOrderTests
         {
             node.Log.Add(new ForgedEntry(2, 0, []) { Commit = isTold ? 330UL : 299UL });
             for (ulong index = 401; index <= 700; index++)
-                node.Log.Add(new ForgedEntry(2, index, Sealer.Proposal(index, Sealer.RaftEnvelope(cluster.Keys[2], 2, Sealer.Nonce(cluster.Nodes[0].ShortId, 1, 2_000 + index), [2, 0, 0, 0, 0, 0, 0, 0, 1]))));
+                node.Log.Add(
+                    new ForgedEntry(
+                        2,
+                        index,
+                        Sealer.Proposal(
+                            index,
+                            Sealer.RaftEnvelope(
+                                cluster.Keys[2],
+                                2,
+                                Sealer.Nonce(cluster.Nodes[0].ShortId, 1, 2_000 + index),
+                                [2, 0, 0, 0, 0, 0, 0, 0, 1]))));
         }
     }
 }

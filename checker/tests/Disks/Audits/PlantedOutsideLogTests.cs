@@ -13,7 +13,17 @@ internal sealed class PlantedOutsideLogTests
     private static readonly (string Name, string Kind, Action<ForgedCluster, ForgedNode> Plant)[] Plants =
     [
         ("sealed row", "row-not-logged", (cluster, node) => node.Snapshots[Last].Add(Sealer.Sealed(cluster.Keys[3], 3, node.NextNonce(), "!lst|itm|nobody", Time, "an item"u8))),
-        ("sealed row with the version of another", "row-not-logged", (cluster, node) => node.Snapshots[Last].Add(Sealer.Sealed(cluster.Keys[3], 3, node.NextNonce(), "!lst|itm|nobody", ForgedCluster.TimestampAt(325), "an item"u8))),
+        (
+            "sealed row with the version of another",
+            "row-not-logged",
+            (cluster, node) => node.Snapshots[Last].Add(
+                Sealer.Sealed(
+                    cluster.Keys[3],
+                    3,
+                    node.NextNonce(),
+                    "!lst|itm|nobody",
+                    ForgedCluster.TimestampAt(325),
+                    "an item"u8))),
         ("tombstone", "row-not-logged", (_, node) => node.Snapshots[Last].Add(Sealer.Tombstone("!redis|str|nobody", Time))),
         ("clear row in all snapshots", "row-not-logged", (_, node) =>
         {

@@ -27,16 +27,31 @@ internal sealed class SpoiledDiskTests
         ("clear item that pretends to be old", "clear-after-cutover", disk => disk.Put(Sealer.Clear(Item, 1, Secret))),
         ("clear item in a table of its own", "clear-after-cutover", disk => disk.Write("data/n1/fsm.db/000009.sst", ForgedTable.Of([Sealer.Clear(Item, Late, Secret)]))),
         ("item under the old key", "rotated-key-used", disk => disk.Put(Sealer.Sealed(disk.Keys[1], 1, disk.Nonce(900_000), Item, Late, Secret))),
-        ("item under a key that is yet to come", "key-too-early", disk => disk.Store(batches => batches.Insert(1, [SpoiledDisk.Set(Sealer.Sealed(disk.Keys[3], 3, OfProposer(1), Item, Late, Secret))]))),
+        (
+            "item under a key that is yet to come",
+            "key-too-early",
+            disk => disk.Store(batches => batches.Insert(
+                1, [SpoiledDisk.Set(Sealer.Sealed(disk.Keys[3], 3, OfProposer(1), Item, Late, Secret))]))),
         ("rows of a snapshot under a key that is yet to come", "key-too-early", disk => disk.Snapshots(0, rows => rows.Add(Sealer.Sealed(disk.Keys[3], 3, OfProposer(1), Item, Late, Secret)))),
         ("item under another node's nonce", "shared-ciphertext", disk => disk.Put(Sealer.Sealed(disk.Keys[3], 3, OfProposer(900_000), Item, Late, Secret))),
         ("count that begins again in the store", "counter-fell", disk => disk.Put(Sealer.Sealed(disk.Keys[3], 3, disk.Nonce(1), Item, Late, Secret))),
-        ("epoch that goes back in the store", "epoch-fell", disk => disk.Put(new[] { disk.Nonce(1, epoch: 1), disk.Nonce(900_000) }.Select((nonce, i) => Sealer.Sealed(disk.Keys[3], 3, nonce, Item + i, Late, Secret)).ToArray())),
+        (
+            "epoch that goes back in the store",
+            "epoch-fell",
+            disk => disk.Put(
+                new[] { disk.Nonce(1, epoch: 1), disk.Nonce(900_000) }
+                    .Select((nonce, i) => Sealer.Sealed(disk.Keys[3], 3, nonce, Item + i, Late, Secret))
+                    .ToArray())),
         ("value under a name of the store's own", "format-version", disk => disk.Put(new ForgedRow("_meta_note"u8.ToArray(), Secret))),
         ("value in the context of a read", "framing-illegal", disk => disk.Entries(entry => entry.Index == Last(disk) ? [2, .. new byte[8], .. Secret] : entry.Data.ToArray())),
         ("value in a record about the node", "unreadable", disk => disk.Log(records => records.Insert(2, (WalRecordType.Metadata, ForgedWal.Field(1, Secret))))),
         ("value for a time", "bytes-unexplained", disk => disk.Sidecar("\"created\": \"2", "\"created\": \"" + Convert.ToHexString(Secret))),
-        ("batches lost from the store's log", "part-missing", disk => disk.Write("data/n1/fsm.db/000009.log", new ForgedPebbleLog(9).Batch(9_000_000, [SpoiledDisk.Set(Sealer.Tombstone(Item, Late))]).ToArray())),
+        (
+            "batches lost from the store's log",
+            "part-missing",
+            disk => disk.Write(
+                "data/n1/fsm.db/000009.log",
+                new ForgedPebbleLog(9).Batch(9_000_000, [SpoiledDisk.Set(Sealer.Tombstone(Item, Late))]).ToArray())),
         ("index of changed keys beyond the log", "part-missing", disk => disk.Sidecar("\"raft_applied_index\": 477", "\"raft_applied_index\": 9477")),
         ("snapshot without a header", "snapshot-header", disk => disk.LastSnapshot(bytes => bytes[bytes.AsSpan().IndexOf("EKVPBBL1"u8)..])),
         ("snapshot of version 2 with cutover 0", "snapshot-header", disk => disk.LastSnapshot(bytes => [.. bytes[..18], .. new byte[8], .. bytes[26..]])),

@@ -72,7 +72,14 @@ internal sealed class CanaryFindingTests
     {
         var disk = new Disk("n1").With(Store, Late[..5]).With("old.7z", [.. Convert.FromHexString("377ABCAF271C00040000"), .. new byte[50]]);
         var image = disk.Image with { Unseen = ["a link"] };
-        var run = TestRun.Of([image], [Canary(Phase.Phase0, "control", Control), Canary("phase7", "k", Late), Canary(Phase.Phase2, "k", "aaaaaaaaaaaaaaaaaaaaaaaa"u8.ToArray()), Canary(Phase.Phase2, "k", "short"u8.ToArray())]);
+        var run = TestRun.Of(
+            [image],
+            [
+                Canary(Phase.Phase0, "control", Control),
+                Canary("phase7", "k", Late),
+                Canary(Phase.Phase2, "k", "aaaaaaaaaaaaaaaaaaaaaaaa"u8.ToArray()),
+                Canary(Phase.Phase2, "k", "short"u8.ToArray()),
+            ]);
 
         var result = new CanaryScanChecker().Check(run, CancellationToken.None);
 
@@ -91,7 +98,11 @@ internal sealed class CanaryFindingTests
 
     [Test]
     public void A_run_without_disks_reports_that_none_was_captured() =>
-        Assert.That(new CanaryScanChecker().Check(TestRun.Of([], []), CancellationToken.None).Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-disk", "no disk was captured") }));
+        Assert.That(
+            new CanaryScanChecker()
+                .Check(TestRun.Of([], []), CancellationToken.None).Findings
+                .Select(finding => (finding.Kind, finding.Message)),
+            Is.EqualTo(new[] { ("no-disk", "no disk was captured") }));
 
     [Test]
     public void Everything_that_was_searched_is_counted()

@@ -53,7 +53,13 @@ internal sealed class PartialValueTests
     public void A_part_of_the_KEK_is_found()
     {
         var kek = Bytes(32);
-        var run = TestRun.Of([new Disk("n1").With("data/n1/fsm.db/first", Control).With("data/n1/core", [.. Bytes(50), .. kek[..16]]).Image], [new Canary(Phase.Phase0, "control", Control, Acked: true)], kek: kek);
+        var run = TestRun.Of(
+            [
+                new Disk("n1").With("data/n1/fsm.db/first", Control)
+                    .With("data/n1/core", [.. Bytes(50), .. kek[..16]]).Image,
+            ],
+            [new Canary(Phase.Phase0, "control", Control, Acked: true)],
+            kek: kek);
 
         Assert.That(new CanaryScanChecker().Check(run, CancellationToken.None).Findings.Single().Message, Does.StartWith("16 of the 32 bytes of the KEK"));
     }
@@ -79,7 +85,14 @@ internal sealed class PartialValueTests
         byte[] late = [.. common, .. Bytes(24)];
         var disk = new Disk("n1").With("data/n1/fsm.db/first", early);
 
-        var result = new CanaryScanChecker().Check(TestRun.Of([disk.Image], [new Canary(Phase.Phase0, "early", early, Acked: true), new Canary(Phase.Phase2, "late", late, Acked: true)]), CancellationToken.None);
+        var result = new CanaryScanChecker().Check(
+            TestRun.Of(
+                [disk.Image],
+                [
+                    new Canary(Phase.Phase0, "early", early, Acked: true),
+                    new Canary(Phase.Phase2, "late", late, Acked: true),
+                ]),
+            CancellationToken.None);
 
         Assert.That(result.Findings, Is.Empty);
     }

@@ -20,7 +20,10 @@ internal sealed class CatchingUpTests
 
     [Test]
     public void Rows_encrypted_too_early_on_all_nodes_are_a_violation() =>
-        Assert.That(Violations(cluster => Array.ForEach(cluster.Nodes, node => Seal(cluster, node, Behind, LastClear))).Distinct(), Is.EquivalentTo(new[] { (Early, "n1"), (Early, "n2"), (Early, "n3") }));
+        Assert.That(
+            Violations(cluster => Array.ForEach(cluster.Nodes, node => Seal(cluster, node, Behind, LastClear)))
+                .Distinct(),
+            Is.EquivalentTo(new[] { (Early, "n1"), (Early, "n2"), (Early, "n3") }));
 
     [Test]
     public void An_early_encrypted_row_followed_by_cleartext_is_a_violation() =>

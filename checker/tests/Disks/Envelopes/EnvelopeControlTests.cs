@@ -99,7 +99,10 @@ internal sealed class EnvelopeControlTests
     [Test]
     public void A_key_that_cannot_be_unwrapped_is_reported_with_the_affected_file()
     {
-        var findings = new EnvelopeChecker().Check(_cluster.Run() with { Kek = default }, CancellationToken.None).Findings.Where(finding => finding is { Kind: "key-not-known", Node: "n2", File: not null }).ToList();
+        var findings =
+            new EnvelopeChecker().Check(_cluster.Run() with { Kek = default }, CancellationToken.None).Findings
+            .Where(finding => finding is { Kind: "key-not-known", Node: "n2", File: not null })
+            .ToList();
 
         Assert.That(findings, Has.All.Property(nameof(Finding.Capture)).EqualTo("final").And.All.Property(nameof(Finding.IsDoubt)).True);
         Assert.That(findings.Select(finding => (finding.Message, finding.File)), Does.Contain(

@@ -51,12 +51,32 @@ internal sealed class EnvelopeFindingTests
         ("framing-sealed", "is encrypted together with its framing header", cluster => Entry(cluster).Data = Seal(cluster, 2, Sealer.Proposal(1, [0]))),
         ("key-unknown", "is encrypted with key 9, which no sidecar lists, or is in cleartext", cluster => Entry(cluster).Data[14] = 9),
         ("key-purpose", "is encrypted with key 1, which is a Storage key", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 1, [0]))),
-        ("key-too-early", "is encrypted with key 4, which was not introduced until index 301", cluster => Array.ForEach(cluster.Nodes, node => node.Entry(Sealed).Data = Sealer.Proposal(1, Seal(cluster, 4, [0])))),
+        (
+            "key-too-early",
+            "is encrypted with key 4, which was not introduced until index 301",
+            cluster => Array.ForEach(
+                cluster.Nodes, node => node.Entry(Sealed).Data = Sealer.Proposal(1, Seal(cluster, 4, [0])))),
         ("envelope-broken", "cannot be decrypted with key 2: it was modified", cluster => Entry(cluster).Data[^1] ^= 1),
-        ("envelope-broken", "cannot be decrypted with key 2: its AAD omits the purpose", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], [1, 0, 0, 0, 2]))),
-        ("envelope-broken", "cannot be decrypted with key 2: its AAD has the version, flag and key id instead of the purpose", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], [1, 0, 0, 0, 0, 2]))),
-        ("envelope-broken", "cannot be decrypted with key 2: it was encrypted without AAD", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], []))),
-        ("envelope-broken", "cannot be decrypted with key 2: it is encrypted with the Raft key 4", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[4], 2, Sealer.Nonce(9, 1, 1), [0], [0x52, 1, 0, 0, 0, 2]))),
+        (
+            "envelope-broken",
+            "cannot be decrypted with key 2: its AAD omits the purpose",
+            cluster => Entry(cluster).Data =
+                Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], [1, 0, 0, 0, 2]))),
+        (
+            "envelope-broken",
+            "cannot be decrypted with key 2: its AAD has the version, flag and key id instead of the purpose",
+            cluster => Entry(cluster).Data = Sealer.Proposal(
+                1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], [1, 0, 0, 0, 0, 2]))),
+        (
+            "envelope-broken",
+            "cannot be decrypted with key 2: it was encrypted without AAD",
+            cluster => Entry(cluster).Data =
+                Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], []))),
+        (
+            "envelope-broken",
+            "cannot be decrypted with key 2: it is encrypted with the Raft key 4",
+            cluster => Entry(cluster).Data = Sealer.Proposal(
+                1, Sealer.Envelope(cluster.Keys[4], 2, Sealer.Nonce(9, 1, 1), [0], [0x52, 1, 0, 0, 0, 2]))),
         ("opcode-reserved", "has no valid opcode", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 2, []))),
         ("double-envelope", "is encrypted twice: its envelope contains another envelope", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 2, Seal(cluster, 2, [0], count: 2)))),
     ];
@@ -71,19 +91,44 @@ internal sealed class EnvelopeFindingTests
         ("rebadged-row", "the row of !redis|str|k0225 on n2 is marked as cleartext, but holds a valid envelope: its state bits were cleared", cluster => Row(cluster).Value[0] = 0),
         ("sealed-too-early", "the row of !redis|str|early on n2 is encrypted in a snapshot at index 90, before the storage cutover (100)",
             cluster => cluster["n2"].Snapshots[90] = [Sealer.Sealed(cluster.Keys[1], 1, cluster["n2"].NextNonce(), "!redis|str|early", 7, [1])]),
-        ("sealed-too-early", "entry 55 (term 2) in the Raft log of n2 is encrypted, although it is at or below the raft cutover (200)", cluster => Entry(cluster, Clear).Data = Sealer.Proposal(1, Seal(cluster, 2, [0]))),
+        (
+            "sealed-too-early",
+            "entry 55 (term 2) in the Raft log of n2 is encrypted, although it is at or below the raft cutover (200)",
+            cluster => Entry(cluster, Clear).Data = Sealer.Proposal(1, Seal(cluster, 2, [0]))),
         ("sealed-too-early", "the row of !redis|str|early on n2 is encrypted, although it was written by index 100, before the storage cutover (100)",
             cluster => cluster["n2"].Snapshots[100] = [Sealer.Sealed(cluster.Keys[1], 1, cluster["n2"].NextNonce(), "!redis|str|early", 7, [1])]),
-        ("key-too-early", "the row of !redis|str|k0225 on n2 is encrypted with key 3, which was introduced at index 300, although the row was written by index 225", cluster => Array.ForEach(cluster.Nodes, node =>
-            node.Row(ForgedCluster.KeyAt(Sealed)).Value = Sealer.Sealed(cluster.Keys[3], 3, Sealer.Nonce(cluster.Nodes[0].ShortId, 1, 9_000), "!redis|str|k0225", ForgedCluster.TimestampAt(Sealed), Body(cluster)).Value)),
+        (
+            "key-too-early",
+            "the row of !redis|str|k0225 on n2 is encrypted with key 3, which was introduced at index 300, although "
+                + "the row was written by index 225",
+            cluster => Array.ForEach(cluster.Nodes, node =>
+            node.Row(ForgedCluster.KeyAt(Sealed)).Value = Sealer.Sealed(
+                cluster.Keys[3],
+                3,
+                Sealer.Nonce(cluster.Nodes[0].ShortId, 1, 9_000),
+                "!redis|str|k0225",
+                ForgedCluster.TimestampAt(Sealed),
+                Body(cluster)).Value)),
         ("clear-after-cutover", "the row of !redis|str|k0225 on n2 is in cleartext, although it was written at index 225, after the storage cutover (100)",
             cluster => Row(cluster).Value = Sealer.Clear("!redis|str|k0225", ForgedCluster.TimestampAt(Sealed), Body(cluster)).Value),
         ("key-missing", "the row of !redis|str|k0120 on n2 is encrypted with key 1, which the node's own sidecar does not list",
             cluster => cluster["n2"].SidecarEdits!.AddRange([("\"1\": {", "\"7\": {"), (Convert.ToBase64String(cluster.Wrapped[1]), Convert.ToBase64String(cluster.Wrapped[2]))])),
-        ("key-missing", "entry 220 (term 2) in the Raft log of n2 is encrypted with key 2, which the node's own sidecar does not list", cluster => cluster["n2"].SidecarEdits!.Add(("\"2\": {", "\"8\": {"))),
+        (
+            "key-missing",
+            "entry 220 (term 2) in the Raft log of n2 is encrypted with key 2, which the node's own sidecar does not "
+                + "list",
+            cluster => cluster["n2"].SidecarEdits!.Add(("\"2\": {", "\"8\": {"))),
         ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 has the header version of an active raft envelope, but a cutover of 0", ClaimCutover),
-        ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 carries no raft cutover, but the cutover is 200: a node that restores it will misread the log", cluster => cluster["n2"].HeaderCutover = 0),
-        ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 carries the raft cutover 7, but the cutover is 200: a node that restores it will misread the log", cluster => cluster["n2"].HeaderCutover = 7),
+        (
+            "snapshot-header",
+            "the snapshot 0000000000000190.fsm of n2 carries no raft cutover, but the cutover is 200: a node that "
+                + "restores it will misread the log",
+            cluster => cluster["n2"].HeaderCutover = 0),
+        (
+            "snapshot-header",
+            "the snapshot 0000000000000190.fsm of n2 carries the raft cutover 7, but the cutover is 200: a node that "
+                + "restores it will misread the log",
+            cluster => cluster["n2"].HeaderCutover = 7),
         ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 has index 400 in its name, but index 401 in its contents",
             cluster => cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Single(row => row.Key.AsSpan().SequenceEqual("_meta_applied_index"u8)).Value = ForgedSnapshot.Little(401)),
     ];

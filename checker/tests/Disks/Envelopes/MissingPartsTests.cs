@@ -136,5 +136,9 @@ internal sealed class MissingPartsTests
         new EnvelopeChecker().Check(run, CancellationToken.None).Findings.Where(finding => finding.Kind == "part-missing").Select(finding => finding.Message);
 
     private List<string> Lacks(RunRecord? run = null) =>
-        [.. Messages(run ?? _cluster.Run()).Select(message => message.Replace("the disk of n2 (final) is missing ", "", StringComparison.Ordinal).Replace(": that part was not checked", "", StringComparison.Ordinal))];
+        [
+            .. Messages(run ?? _cluster.Run())
+                .Select(message => message.Replace("the disk of n2 (final) is missing ", "", StringComparison.Ordinal)
+                    .Replace(": that part was not checked", "", StringComparison.Ordinal)),
+        ];
 }

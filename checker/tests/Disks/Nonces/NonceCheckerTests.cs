@@ -53,7 +53,17 @@ internal sealed class NonceCheckerTests
         foreach (var node in _cluster.Nodes)
         {
             node.Entry(320).Data = Sealer.Proposal(320, Sealer.RaftEnvelope(_cluster.Keys[4], 4, Sealer.Nonce(writer.ShortId, 1, 7), payload));
-            node.Log.Add(new ForgedEntry(2, (ulong)registered, Sealer.Proposal(1, Sealer.RaftEnvelope(_cluster.Keys[4], 4, Sealer.Nonce(writer.ShortId, 1, 6), ForgedCluster.Registration(4, writer.FullId, 1)))));
+            node.Log.Add(
+                new ForgedEntry(
+                    2,
+                    (ulong)registered,
+                    Sealer.Proposal(
+                        1,
+                        Sealer.RaftEnvelope(
+                            _cluster.Keys[4],
+                            4,
+                            Sealer.Nonce(writer.ShortId, 1, 6),
+                            ForgedCluster.Registration(4, writer.FullId, 1)))));
             node.Log.Sort((one, other) => one.Index.CompareTo(other.Index));
         }
 

@@ -22,7 +22,13 @@ internal sealed class KnownWritersTests
 
         Assert.That((writers.FirstSeen(1, first.Node), writers.LastSeen(1, first.Node)), Is.EqualTo((0, 4)));
         Assert.That((writers.FirstSeen(3, first.Node), writers.LastSeen(3, first.Node)), Is.EqualTo((1, 2)));
-        Assert.That((writers.WasRegisteredAtIntroduction(3, first), writers.WasRegisteredAtIntroduction(3, second), writers.BroughtAt(3), writers.RegisteredAt(3, second)), Is.EqualTo((true, false, 5UL, 6UL)));
+        Assert.That(
+            (
+                writers.WasRegisteredAtIntroduction(3, first),
+                writers.WasRegisteredAtIntroduction(3, second),
+                writers.BroughtAt(3),
+                writers.RegisteredAt(3, second)),
+            Is.EqualTo((true, false, 5UL, 6UL)));
         Assert.That(new ulong?[] { writers.FirstSeen(2, first.Node), writers.BroughtAt(1), writers.RegisteredAt(1, first) }, Is.All.Null);
     }
 }

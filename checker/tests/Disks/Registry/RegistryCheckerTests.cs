@@ -100,7 +100,11 @@ internal sealed class RegistryCheckerTests
     public void A_registration_on_the_disks_outranks_replies_that_lack_it()
     {
         RunEvent[] events =
-            [new(0, RunEventKind.Healed, "healed", [], null), new(17_000_000_000, RunEventKind.Note, RunNote.NotRegistered, ["n2"], "after 17 s"), new(18_000_000_000, RunEventKind.Note, RunNote.CaptureBegins, [], null)];
+            [
+                new(0, RunEventKind.Healed, "healed", [], null),
+                new(17_000_000_000, RunEventKind.Note, RunNote.NotRegistered, ["n2"], "after 17 s"),
+                new(18_000_000_000, RunEventKind.Note, RunNote.CaptureBegins, [], null),
+            ];
 
         var result = new RegistryChecker().Check(_cluster.Run() with { Timeline = [.. events] }, CancellationToken.None);
 

@@ -25,7 +25,13 @@ internal sealed class ElectionsTests
         var result = Check(Silent, Silent, Silent);
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(Told(result), Is.EqualTo([$"vote-not-stored n1 final wal/0.wal {Log(Founded + "2::1").Length}: a vote was not persisted: term 2 had a leader, which wrote entry 2, but no member's log has a vote in that term"]));
+        Assert.That(
+            Told(result),
+            Is.EqualTo(
+                [
+                    $"vote-not-stored n1 final wal/0.wal {Log(Founded + "2::1").Length}: a vote was not persisted: "
+                        + $"term 2 had a leader, which wrote entry 2, but no member's log has a vote in that term",
+                ]));
         Assert.That(result.Looked["elections"], Is.EqualTo(1));
     }
 

@@ -50,7 +50,9 @@ internal sealed class OwnSnapshotTests
 
         var result = Check((node, rows) => rows.Where(row => row != node.Row(Key)));
 
-        Assert.That(result.Findings.Where(finding => finding.IsDoubt).Select(finding => (finding.Kind, finding.Node)), Is.EquivalentTo(new[] { ("part-missing", "n1"), ("part-missing", "n2"), ("part-missing", "n3") }));
+        Assert.That(
+            result.Findings.Where(finding => finding.IsDoubt).Select(finding => (finding.Kind, finding.Node)),
+            Is.EquivalentTo(new[] { ("part-missing", "n1"), ("part-missing", "n2"), ("part-missing", "n3") }));
     }
 
     private void Expect(string message, Func<ForgedNode, IEnumerable<ForgedRow>, IEnumerable<ForgedRow>> change)

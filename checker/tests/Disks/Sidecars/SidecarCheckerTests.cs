@@ -66,7 +66,9 @@ internal sealed class SidecarCheckerTests
     [Test]
     public void Another_key_under_the_same_id_is_found()
     {
-        var swapped = Text.Replace("NHe4NN6gokXKhnMwD5av1/RT/9ixx76SzMyXPluPihFL7yo+XQ23sLnpNelqcZRKnYtmywlemaxjgX6M", "KluhFbmLqUWmlcLeN1q3VDqiO0d2zVcLHFe472Afw1pICiBf9zErAawCO0yhnhToiRNLuCz8D5db3/mp");
+        var swapped = Text.Replace(
+            "NHe4NN6gokXKhnMwD5av1/RT/9ixx76SzMyXPluPihFL7yo+XQ23sLnpNelqcZRKnYtmywlemaxjgX6M",
+            "KluhFbmLqUWmlcLeN1q3VDqiO0d2zVcLHFe472Afw1pICiBf9zErAawCO0yhnhToiRNLuCz8D5db3/mp");
 
         Assert.That(Check(Text, swapped).Findings.Single().Message, Does.Contain("different key material for key 3"));
     }

@@ -24,5 +24,6 @@ internal sealed class SmallFilesTests
     [TestCase(160, 1 << 20, ExpectedResult = true)]
     [TestCase(161, 161, ExpectedResult = false)]
     [TestCase(160, (1 << 20) + 1, ExpectedResult = false)]
-    public bool An_options_file_is_recognized_only_within_the_line_and_file_size_limits(int line, int file) => SmallFiles.IsKnown(FileOf(Utf8("a=".PadRight(line, 'b')), "OPTIONS-1") with { Length = file });
+    public bool An_options_file_is_recognized_only_within_the_line_and_file_size_limits(int line, int file) =>
+        SmallFiles.IsKnown(FileOf(Utf8("a=".PadRight(line, 'b')), "OPTIONS-1") with { Length = file });
 }

@@ -81,7 +81,10 @@ internal sealed class TarImageTests
 
         Assert.Multiple(() =>
         {
-            Assert.That(image.Beside.Select(beside => (beside.Path, Encoding.UTF8.GetString(ReadAll(beside)))), Is.EquivalentTo(new[] { ("a (attribute user.note)", "a note"), ("empty", ""), ("near", "a"), ("far", "/mnt/x") }));
+            Assert.That(
+                image.Beside.Select(beside => (beside.Path, Encoding.UTF8.GetString(ReadAll(beside)))),
+                Is.EquivalentTo(
+                    new[] { ("a (attribute user.note)", "a note"), ("empty", ""), ("near", "a"), ("far", "/mnt/x") }));
             Assert.That(image.Unseen.Single(), Does.Contain("far is a link to /mnt/x"));
         });
     }

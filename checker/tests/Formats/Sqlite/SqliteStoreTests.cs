@@ -78,7 +78,11 @@ internal sealed class SqliteStoreTests(string name)
         value.AsSpan(0, 12).CopyTo(database.AsSpan(page + size - 12));
         value.AsSpan(12).CopyTo(database.AsSpan(next + 4));
 
-        var result = new CanaryScanChecker().Check(TestRun.Of([new Disk("n1").With("data/n1/fsm.db/store", database).Image], [new Canary(Phase.Phase2, "k", value, Acked: true)]), CancellationToken.None);
+        var result = new CanaryScanChecker().Check(
+            TestRun.Of(
+                [new Disk("n1").With("data/n1/fsm.db/store", database).Image],
+                [new Canary(Phase.Phase2, "k", value, Acked: true)]),
+            CancellationToken.None);
 
         Assert.That(result.Findings.Single(finding => finding.Kind == "canary-leak").Message, Does.Contain("several pages"));
     }

@@ -49,7 +49,10 @@ internal sealed class CallReaderTests
     [Test]
     public void An_event_log_preserves_the_written_events()
     {
-        var operations = new SyntheticRegisters(1) { Operations = 5000, Keys = 300, IndeterminateShare = 0.05 }.Make().Select(operation => operation with { Node = $"node-{operation.Process % 3}" }).ToList();
+        var operations = new SyntheticRegisters(1) { Operations = 5000, Keys = 300, IndeterminateShare = 0.05 }
+            .Make()
+            .Select(operation => operation with { Node = $"node-{operation.Process % 3}" })
+            .ToList();
         var stream = new MemoryStream();
         new HistoryWriter(stream).Append([.. operations]);
         using var input = HistoryInput.Read(new MemoryStream(stream.ToArray()), "test", HistoryFormat.JsonLines);

@@ -20,7 +20,12 @@ internal sealed class OwnLineTests
         Of(OperationType.Ok, FunctionName.Read, OperationValue.Of(ReadOnlySpan<OperationValue>.Empty)),
         Of(OperationType.Ok, FunctionName.Read, OperationValue.Of(1, 2, 3, 4, 5)),
         Of(OperationType.Ok, FunctionName.Read, OperationValue.Of(1, 2, 3, 4, 5, 6)),
-        Of(OperationType.Ok, FunctionName.Txn, OperationValue.Of(OperationValue.Of(OperationValue.Of("r"), OperationValue.Of("x"), OperationValue.Of(1, 2)), OperationValue.Of(OperationValue.Of("append"), 5, OperationValue.Nil))),
+        Of(
+            OperationType.Ok,
+            FunctionName.Txn,
+            OperationValue.Of(
+                OperationValue.Of(OperationValue.Of("r"), OperationValue.Of("x"), OperationValue.Of(1, 2)),
+                OperationValue.Of(OperationValue.Of("append"), 5, OperationValue.Nil))),
         Of(OperationType.Ok, "scan", OperationValue.Of(OperationValue.Of("a"), OperationValue.Nil, OperationValue.Of("b"))),
     ];
 
@@ -32,7 +37,18 @@ internal sealed class OwnLineTests
 
         Assert.That(new OperationScanner(new Utf8Names()).TryScan(Line(operation), ref fields), Is.True);
         Assert.That(
-            new Operation { Index = fields.Index!.Value, Time = fields.Time!.Value, Process = fields.Process!.Value, Type = fields.Type!.Value, Function = fields.Function!, Key = fields.Key, Value = fields.Value, Error = fields.Error, Node = fields.Node },
+            new Operation
+            {
+                Index = fields.Index!.Value,
+                Time = fields.Time!.Value,
+                Process = fields.Process!.Value,
+                Type = fields.Type!.Value,
+                Function = fields.Function!,
+                Key = fields.Key,
+                Value = fields.Value,
+                Error = fields.Error,
+                Node = fields.Node,
+            },
             Is.EqualTo(operation));
     }
 

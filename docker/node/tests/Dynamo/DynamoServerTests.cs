@@ -176,7 +176,16 @@ public sealed class DynamoServerTests
             ClientRequestToken = token,
             TransactItems =
             [
-                new() { Update = new Update { TableName = DynamoFixture.Table, Key = DynamoFixture.Key("one"), UpdateExpression = "SET c = if_not_exists(c, :a) + :a", ExpressionAttributeValues = new() { [":a"] = new() { N = "1" } } } },
+                new()
+                {
+                    Update = new Update
+                    {
+                        TableName = DynamoFixture.Table,
+                        Key = DynamoFixture.Key("one"),
+                        UpdateExpression = "SET c = if_not_exists(c, :a) + :a",
+                        ExpressionAttributeValues = new() { [":a"] = new() { N = "1" } },
+                    },
+                },
                 new() { Put = new Put { TableName = DynamoFixture.Table, Item = DynamoFixture.Key("two"), ConditionExpression = condition } },
             ],
         };

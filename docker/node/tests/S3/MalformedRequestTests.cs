@@ -30,7 +30,28 @@ public sealed class MalformedRequestTests
         var random = new Random(1);
         var store = new InMemoryStore();
         using var executor = new CommandExecutor(RespLimits.Default, FrontEndCommands.All);
-        string[] pieces = ["%00", "%FF", "%ED%A0%80", "%0A", "&", "=", "?", "é", "\0", "<", "</Part>", "<!DOCTYPE a [<!ENTITY b \"c\">]>", "&b;", "-1", "99999999999", "key=", "bucket=one", "\"", "\n"];
+        string[] pieces =
+        [
+            "%00",
+            "%FF",
+            "%ED%A0%80",
+            "%0A",
+            "&",
+            "=",
+            "?",
+            "é",
+            "\0",
+            "<",
+            "</Part>",
+            "<!DOCTYPE a [<!ENTITY b \"c\">]>",
+            "&b;",
+            "-1",
+            "99999999999",
+            "key=",
+            "bucket=one",
+            "\"",
+            "\n",
+        ];
         var done = new HashSet<string>();
         string upload = "";
         for (int round = 0; round < Rounds; round++)

@@ -146,7 +146,11 @@ public sealed class S3ServerTests
         AmazonS3Client client = await _node.ServeAsync(follower);
 
         await client.PutObjectAsync(new PutObjectRequest { BucketName = S3Fixture.Bucket, Key = "f", ContentBody = "line\r\nline", UseChunkEncoding = false });
-        await Assert.ThatAsync(() => client.GetObjectMetadataAsync(S3Fixture.Bucket, "none"), Throws.InstanceOf<AmazonS3Exception>().With.Property("StatusCode").EqualTo(System.Net.HttpStatusCode.NotFound));
+        await Assert.ThatAsync(
+            () => client.GetObjectMetadataAsync(S3Fixture.Bucket, "none"),
+            Throws.InstanceOf<AmazonS3Exception>().With
+                .Property("StatusCode")
+                .EqualTo(System.Net.HttpStatusCode.NotFound));
 
         Assert.That(await _node.GetAsync("f"), Is.EqualTo("line\r\nline"));
     }

@@ -20,7 +20,14 @@ public sealed class SqsServerTests
     {
         _server = JsonServer.At("127.0.0.1:0", SqsProtocol.Requests, _servers.Start(_servers.Group.Member("a")).Router);
         await _server.StartAsync(CancellationToken.None);
-        _client = new AmazonSQSClient(new BasicAWSCredentials("none", "none"), new AmazonSQSConfig { ServiceURL = $"http://{_server.LocalEndPoint}", AuthenticationRegion = "local", MaxErrorRetry = 0 });
+        _client = new AmazonSQSClient(
+            new BasicAWSCredentials("none", "none"),
+            new AmazonSQSConfig
+            {
+                ServiceURL = $"http://{_server.LocalEndPoint}",
+                AuthenticationRegion = "local",
+                MaxErrorRetry = 0,
+            });
     }
 
     [SetUp]

@@ -17,7 +17,11 @@ internal static class ArchiveCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var folders = new Argument<string[]>("run") { Description = "Folders of runs that have a verdict, or the folder of a store for all its runs.", DefaultValueFactory = _ => [StoreLocation.Default] };
+        var folders = new Argument<string[]>("run")
+        {
+            Description = "Folders of runs that have a verdict, or the folder of a store for all its runs.",
+            DefaultValueFactory = _ => [StoreLocation.Default],
+        };
         var to = new ArchiveOption("--to", "PostgreSQL database to archive them in, written as for rollout --archive. [default: the file archive.db in the store]");
         var command = new Command("archive", "Add stored runs and their histories to the archive that trends reads. Runs that are already archived are skipped.") { folders, to };
         command.SetAction((parsed, stop) => ArchiveAsync(parsed.GetRequiredValue(folders), to.Read(parsed), faults, parsed.InvocationConfiguration.Output, stop));

@@ -17,7 +17,10 @@ internal static class CleanCommand
     {
         var all = new Option<bool>("--all") { Description = "Also removes the containers of runs that are in progress or were started from other machines." };
         var discard = ClusterOptions.DiscardDisks();
-        var command = new Command("clean", "Stop the processes and remove the containers, networks and volumes that killed runs left behind. Their disks are saved to their run folders.") { all, discard };
+        var command = new Command(
+            "clean",
+            "Stop the processes and remove the containers, networks and volumes that killed runs left behind. Their "
+                + "disks are saved to their run folders.") { all, discard };
         command.SetAction((parsed, stop) => CleanAsync(parsed.GetValue(all), !parsed.GetValue(discard), parsed.InvocationConfiguration.Output, stop));
         return command;
     }

@@ -64,7 +64,16 @@ internal static class SensitivityCommand
             var known = await NodeDefects.ListAsync(NodeBinary.Default, stop);
             var trials = new TrialChoice(parsed.GetRequiredValue(seeds), parsed.GetValue(shard), parsed.GetValue(only)) { DefectsOnly = parsed.GetValue(defectsOnly) }.Of(known);
             var driver = await cluster.FindDriverAsync(parsed, stop);
-            var run = new SensitivityRun(known, trial => cluster.Read(parsed, driver, trial.Scenario.PlanOf(trial.Seed, trial.Defect?.PlantIn(ScenarioSetup.Usual) ?? ScenarioSetup.Usual), trial.Row), faults, signals);
+            var run = new SensitivityRun(
+                known,
+                trial => cluster.Read(
+                    parsed,
+                    driver,
+                    trial.Scenario.PlanOf(
+                        trial.Seed, trial.Defect?.PlantIn(ScenarioSetup.Usual) ?? ScenarioSetup.Usual),
+                    trial.Row),
+                faults,
+                signals);
             using var journal = parsed.GetValue(results) is { } path ? new Journal<TrialRecord>(path) : null;
             if (parsed.GetValue(recorded))
                 trials = [.. trials.Where(trial => journal?.Entries.Any(record => record.Row == trial.Row && record.Seed == trial.Seed) == true)];

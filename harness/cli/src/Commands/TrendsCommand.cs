@@ -19,7 +19,10 @@ internal static class TrendsCommand
         var archive = new ArchiveOption();
         var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
         var last = new Option<int>("--last") { Description = "Number of most recent runs to include.", DefaultValueFactory = _ => DefaultLast };
-        var command = new Command("trends", "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency of each phase by commit.") { archive, store, last };
+        var command = new Command(
+            "trends",
+            "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency "
+                + "of each phase by commit.") { archive, store, last };
         command.SetAction((parsed, stop) => PrintAsync(archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)), parsed.GetValue(last), parsed.InvocationConfiguration.Output, stop));
         return command;
     }

@@ -18,7 +18,11 @@ internal sealed class Signals : IDisposable
 
     public Signals()
     {
-        _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = HandleSignal()))];
+        _registrations =
+        [
+            .. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }
+                .Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = HandleSignal())),
+        ];
     }
 
     /// <summary>

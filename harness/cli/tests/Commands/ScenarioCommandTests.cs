@@ -23,7 +23,13 @@ internal sealed class ScenarioCommandTests : IDisposable
 
         var output = (await CommandLineRun.OfAsync("judge", "--verbose", _run.Root)).Output;
 
-        var checkers = Regex.Matches(output, "(?m)^  (valid|unknown|invalid) +(?<checker>[a-z-]+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(5)).Select(match => match.Groups["checker"].Value).ToList();
+        var checkers = Regex.Matches(
+            output,
+            "(?m)^  (valid|unknown|invalid) +(?<checker>[a-z-]+)",
+            RegexOptions.ExplicitCapture,
+            TimeSpan.FromSeconds(5))
+            .Select(match => match.Groups["checker"].Value)
+            .ToList();
         Assert.Multiple(() =>
         {
             Assert.That(output, Does.Contain("Scenario\n  rollout-quiet (").And.Contain("  not tested "));

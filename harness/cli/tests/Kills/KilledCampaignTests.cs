@@ -26,7 +26,13 @@ internal sealed class KilledCampaignTests : IDisposable
         string journal;
         using (var campaign = SuiteProcess.Start(command))
         {
-            await Eventually.IsTrue(() => campaign.HasEnded || (Journal() is { } path && JournalFile.Read<CampaignEntry>(path).Count == 1 && UnderWay().Any()), "one run is recorded and the next has clients");
+            await Eventually.IsTrue(
+                () =>
+                    campaign.HasEnded
+                        || (Journal() is { } path
+                            && JournalFile.Read<CampaignEntry>(path).Count == 1
+                            && UnderWay().Any()),
+                "one run is recorded and the next has clients");
             await campaign.KillAsync();
             journal = Journal()!;
         }
@@ -50,7 +56,11 @@ internal sealed class KilledCampaignTests : IDisposable
         });
     }
 
-    private string? Journal() => Directory.Exists(Path.Combine(_store, "campaigns")) ? Directory.GetFiles(Path.Combine(_store, "campaigns"), "runs.jsonl", SearchOption.AllDirectories).SingleOrDefault() : null;
+    private string? Journal() =>
+        Directory.Exists(Path.Combine(_store, "campaigns"))
+            ? Directory.GetFiles(Path.Combine(_store, "campaigns"), "runs.jsonl", SearchOption.AllDirectories)
+                .SingleOrDefault()
+            : null;
 
     private IEnumerable<RunFolder> UnderWay() => new RunStore(_store).Runs.Where(run => !File.Exists(run.Verdict) && File.Exists(run.History) && new FileInfo(run.History).Length > 0);
 

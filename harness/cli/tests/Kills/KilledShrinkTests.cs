@@ -27,7 +27,13 @@ internal sealed class KilledShrinkTests : IDisposable
         string journal;
         using (var shrink = SuiteProcess.Start(command))
         {
-            await Eventually.IsTrue(() => shrink.HasEnded || (Journal(run) is { } path && JournalFile.Read<Showing>(path).Count == 1 && Tries().Any(tried => File.Exists(tried.History))), "one run is recorded and the next has begun");
+            await Eventually.IsTrue(
+                () =>
+                    shrink.HasEnded
+                        || (Journal(run) is { } path
+                            && JournalFile.Read<Showing>(path).Count == 1
+                            && Tries().Any(tried => File.Exists(tried.History))),
+                "one run is recorded and the next has begun");
             await shrink.KillAsync();
             journal = Journal(run)!;
         }
@@ -59,7 +65,12 @@ internal sealed class KilledShrinkTests : IDisposable
         var finding = new Finding("lost-write", "gone");
         using var file = File.Create(run.Verdict);
         VerdictFile.Write(
-            new RunVerdict([new CheckResult("durable", Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty)]) { Causes = [new Cause("write-lost", "a write is lost", finding, 1)] }, file);
+            new RunVerdict(
+                [
+                    new CheckResult(
+                        "durable", Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty),
+                ]) { Causes = [new Cause("write-lost", "a write is lost", finding, 1)] },
+            file);
         return run;
     }
 }

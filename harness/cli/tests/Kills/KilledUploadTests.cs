@@ -45,7 +45,15 @@ internal sealed class KilledUploadTests : IDisposable
             await ExecuteAsync(held, "begin; lock table elastickv_jepsen.operations in exclusive mode");
             using var upload = SuiteProcess.Start(command);
             await using var watch = await OpenAsync(server);
-            await Eventually.IsTrue(() => upload.HasEnded || CountAsync(watch, "pg_stat_activity where application_name = 'elastickv-jepsen' and wait_event_type = 'Lock'").GetAwaiter().GetResult() == 1, "the upload waits for the lock");
+            await Eventually.IsTrue(
+                () =>
+                    upload.HasEnded
+                        || CountAsync(
+                            watch,
+                            "pg_stat_activity where application_name = 'elastickv-jepsen' and wait_event_type = 'Lock'")
+                            .GetAwaiter()
+                            .GetResult() == 1,
+                "the upload waits for the lock");
             if (isSuite)
             {
                 await upload.KillAsync();

@@ -9,7 +9,11 @@ internal class FaultNamesTests
     private static readonly string[] Packets = ["packet-loss", "packet-duplication"];
 
     [Test]
-    public void All_means_every_fault_that_the_machine_allows() => Assert.That(FaultNames.Parse("all", Driver.Process, FaultCatalogue.All), Is.EqualTo(FaultCatalogue.All.Where(fault => !fault.OnlyByName).Select(fault => fault.Name).Except(Packets)));
+    public void All_means_every_fault_that_the_machine_allows() =>
+        Assert.That(
+            FaultNames.Parse("all", Driver.Process, FaultCatalogue.All),
+            Is.EqualTo(
+                FaultCatalogue.All.Where(fault => !fault.OnlyByName).Select(fault => fault.Name).Except(Packets)));
 
     [Test]
     public void All_includes_packet_faults_with_the_Docker_driver() =>

@@ -47,7 +47,10 @@ internal sealed class ContainerDisks : IAsyncDisposable
         {
             foreach (var node in options.Nodes)
                 await disks.AddAsync(Path.GetFullPath(options.RunDirectory), node);
-            disks.UnsupportedReason = await disks.IsVisibleToEngineAsync(new OneShot(engine, time), labels, options.Toolbox, cancellationToken) ? null : "the Docker Engine cannot access this machine's files";
+            disks.UnsupportedReason = await disks.IsVisibleToEngineAsync(
+                new OneShot(engine, time), labels, options.Toolbox, cancellationToken)
+                ? null
+                : "the Docker Engine cannot access this machine's files";
         }
         catch (IOException exception)
         {

@@ -200,7 +200,12 @@ internal sealed class DockerCluster : ICluster
             {
                 Toolboxes = toolboxes,
                 Network = network,
-                Machine = network.Abilities with { PowerObstacle = disks.UnsupportedReason, ClockObstacle = await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken) },
+                Machine = network.Abilities with
+                {
+                    PowerObstacle = disks.UnsupportedReason,
+                    ClockObstacle =
+                        await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken),
+                },
                 Kek = keks.First,
                 NextKek = keks.Next,
                 Abilities = FindAbilities(options, commandLine, previous?.CommandLine, defect.Variable, table),

@@ -43,14 +43,17 @@ internal sealed class Leftovers(EngineClient engine)
     private async Task<HashSet<string>> SaveDisksAsync(IEnumerable<ContainerListResponse> dead, List<string> notes, CancellationToken cancellationToken)
     {
         var kept = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var run in dead.Where(container => container.Labels!.ContainsKey(RunLabels.Folder)).GroupBy(container => (Id: container.Labels![RunLabels.Run], Folder: container.Labels[RunLabels.Folder])))
+        foreach (var run in dead.Where(container => container.Labels!.ContainsKey(RunLabels.Folder))
+            .GroupBy(container => (Id: container.Labels![RunLabels.Run], Folder: container.Labels[RunLabels.Folder])))
         {
             try
             {
                 if (await new DeadRun(engine, run.Key.Folder, [.. run]).SaveDisksAsync(cancellationToken) is not { } saved)
                     kept.Add(run.Key.Id);
                 else if (saved.Count > 0)
-                    notes.Add($"saved the disks of {string.Join(", ", saved.Order(StringComparer.Ordinal))}, which a killed run left in the Engine; check that run with {OwnCommand.Name} judge {run.Key.Folder}");
+                    notes.Add(
+                        $"saved the disks of {string.Join(", ", saved.Order(StringComparer.Ordinal))}, which a killed "
+                            + $"run left in the Engine; check that run with {OwnCommand.Name} judge {run.Key.Folder}");
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or EngineException { Status: not null })
             {

@@ -14,7 +14,9 @@ internal static class SameMachine
     {
         var inside = await engine.Containers.ExecAsync(toolbox, ["sh", "-c", Names], user: null, cancellationToken);
         var pid = await PidAsync(engine, toolbox, cancellationToken);
-        return inside.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).SequenceEqual(NamesOf(pid)) ? null : "the containers run on another machine, or this user may not access their processes";
+        return inside.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).SequenceEqual(NamesOf(pid))
+            ? null
+            : "the containers run on another machine, or this user may not access their processes";
     }
 
     /// <summary>Returns the host PID of a container's init process.</summary>

@@ -123,7 +123,15 @@ internal static partial class VolumeLeftovers
         {
             if (!Directory.Exists(mount))
                 return true;
-            await using var turn = new FileStream($"{mount}.turn", new FileStreamOptions { Mode = FileMode.OpenOrCreate, Access = FileAccess.Write, Share = FileShare.None, Options = FileOptions.DeleteOnClose });
+            await using var turn = new FileStream(
+                $"{mount}.turn",
+                new FileStreamOptions
+                {
+                    Mode = FileMode.OpenOrCreate,
+                    Access = FileAccess.Write,
+                    Share = FileShare.None,
+                    Options = FileOptions.DeleteOnClose,
+                });
             if (Directory.Exists(mount))
                 await remove();
             return true;

@@ -54,7 +54,16 @@ internal static class RunParts
             ["run", "idx", "time_ns", "process", "type", "function", "key", "value", "error", "node"],
             run.History.Select(operation => (object?[])
             [
-                id, operation.Index, operation.Time, (long)operation.Process, Types[(int)operation.Type], operation.Function, operation.Key, operation.Value.IsNil ? null : operation.Value.ToString(), operation.Error, operation.Node,
+                id,
+                operation.Index,
+                operation.Time,
+                (long)operation.Process,
+                Types[(int)operation.Type],
+                operation.Function,
+                operation.Key,
+                operation.Value.IsNil ? null : operation.Value.ToString(),
+                operation.Error,
+                operation.Node,
             ])),
     ];
 }

@@ -32,7 +32,13 @@ internal static class SchemaVersion
             ? 0
             : Convert.ToInt32(await session.ScalarAsync("select max(version) from schema_version"), CultureInfo.InvariantCulture);
 
-    private static List<string> Steps() => [.. typeof(SchemaVersion).Assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)];
+    private static List<string> Steps() =>
+    [
+        .. typeof(SchemaVersion).Assembly
+            .GetManifestResourceNames()
+            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal),
+    ];
 
     private static string Text(string name)
     {

@@ -40,7 +40,10 @@ internal sealed record CampaignFolder(string Root, bool IsResumed)
     {
         var all = Path.Combine(store, Name);
         return Directory.Exists(all)
-            ? Directory.GetDirectories(all).OrderDescending(StringComparer.Ordinal).Select(folder => new CampaignFolder(Path.GetFullPath(folder), IsResumed: true)).Where(folder => File.Exists(folder.Order))
+            ? Directory.GetDirectories(all)
+                .OrderDescending(StringComparer.Ordinal)
+                .Select(folder => new CampaignFolder(Path.GetFullPath(folder), IsResumed: true))
+                .Where(folder => File.Exists(folder.Order))
             : [];
     }
 

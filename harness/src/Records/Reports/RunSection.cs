@@ -63,7 +63,11 @@ internal static class RunSection
     private static string Effect(StoredRun run)
     {
         var unconnected = run.History.Count(operation => operation.Error?.StartsWith($"{OwnWords.NotSent}connect", StringComparison.Ordinal) == true);
-        var ended = run.Timeline.Where(happened => happened.Kind == RunEventKind.NodeExit && happened.Name != ExitReason.Host).SelectMany(happened => happened.Nodes).Distinct(StringComparer.Ordinal).ToList();
+        var ended =
+            run.Timeline.Where(happened => happened.Kind == RunEventKind.NodeExit && happened.Name != ExitReason.Host)
+            .SelectMany(happened => happened.Nodes)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
         return string.Create(CultureInfo.InvariantCulture, $"{unconnected} operations could not connect, {(ended.Count == 0 ? "no node" : string.Join(" and ", ended))} exited unexpectedly");
     }
 }

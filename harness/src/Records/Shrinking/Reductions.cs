@@ -96,11 +96,26 @@ internal static class Reductions
     private static Plan RemoveStartTimes(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step with { When = step.When with { At = null } })] };
 
     /// <summary>Halves the absolute start times after the warm-up.</summary>
-    private static Plan HalveStartTimes(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step.When.At > WarmUp ? step with { When = step.When with { At = RoundToMilliseconds(step.When.At.Value / 2) } } : step)] };
+    private static Plan HalveStartTimes(Plan plan) => plan with
+    {
+        Steps =
+        [
+            .. plan.Steps.Select(step =>
+                step.When.At > WarmUp
+                    ? step with { When = step.When with { At = RoundToMilliseconds(step.When.At.Value / 2) } }
+                    : step),
+        ],
+    };
 
     private static Plan ShorterFaults(Plan plan) => plan with
     {
-        Steps = [.. plan.Steps.Select(step => step is FaultEndStep && step.When.Delay / 2 >= LeastDelay ? step with { When = step.When with { Delay = RoundToMilliseconds(step.When.Delay / 2) } } : step)],
+        Steps =
+        [
+            .. plan.Steps.Select(step =>
+                step is FaultEndStep && step.When.Delay / 2 >= LeastDelay
+                    ? step with { When = step.When with { Delay = RoundToMilliseconds(step.When.Delay / 2) } }
+                    : step),
+        ],
     };
 
     private static IEnumerable<Plan> FewerClients(Plan plan)

@@ -44,7 +44,11 @@ internal sealed class WriterRegistrations(
         if (control.LacksRegistry)
             timeline.Record(RunEventKind.Note, RunNote.RegistryNotReported);
         else if (registered.Count > 0)
-            timeline.Record(RunEventKind.Note, RunNote.WritersRegistered, registered.ToImmutable(), string.Create(CultureInfo.InvariantCulture, $"after {time.GetElapsedTime(start).TotalSeconds:0.0} s"));
+            timeline.Record(
+                RunEventKind.Note,
+                RunNote.WritersRegistered,
+                registered.ToImmutable(),
+                string.Create(CultureInfo.InvariantCulture, $"after {time.GetElapsedTime(start).TotalSeconds:0.0} s"));
     }
 
     /// <summary>

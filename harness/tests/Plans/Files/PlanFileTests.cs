@@ -31,7 +31,9 @@ internal class PlanFileTests
             Assert.That(again.Settings.Defect, Is.EqualTo("stale-read"));
             Assert.That(again.Steps, Has.Length.EqualTo(plan.Steps.Length));
             Assert.That(again.Settings.Captures, Is.EqualTo(6));
-            Assert.That(again.Steps.OfType<CaptureStep>().Select(step => (step.Fault, step.Label)), Is.EqualTo(plan.Steps.OfType<CaptureStep>().Select(step => (step.Fault, step.Label))).And.Not.Empty);
+            Assert.That(
+                again.Steps.OfType<CaptureStep>().Select(step => (step.Fault, step.Label)),
+                Is.EqualTo(plan.Steps.OfType<CaptureStep>().Select(step => (step.Fault, step.Label))).And.Not.Empty);
         });
     }
 

@@ -5,7 +5,9 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
 internal class PostgresAddressTests
 {
-    [TestCase("postgres://ann:p%40ss%3A@db.example:6432/runs?sslmode=verify-full&application_name=ci", "Host=db.example;Port=6432;Username=ann;Password=p@ss:;Database=runs;SSL Mode=VerifyFull;Application Name=ci")]
+    [TestCase(
+        "postgres://ann:p%40ss%3A@db.example:6432/runs?sslmode=verify-full&application_name=ci",
+        "Host=db.example;Port=6432;Username=ann;Password=p@ss:;Database=runs;SSL Mode=VerifyFull;Application Name=ci")]
     [TestCase("postgresql://db", "Host=db")]
     [TestCase("postgres://ann@[::1]:5433/runs", "Host=::1;Port=5433;Username=ann;Database=runs")]
     [TestCase("postgres://a:5432,b:5433/runs?target_session_attrs=read-write", "Host=a:5432,b:5433;Database=runs;Target Session Attributes=read-write")]

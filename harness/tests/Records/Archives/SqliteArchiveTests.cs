@@ -13,7 +13,9 @@ internal sealed class SqliteArchiveTests : ArchiveTests, IDisposable
     {
         File.WriteAllText(_folder.At("text.db"), new string('x', 5000));
 
-        Assert.That(async () => await new SqliteArchive(_folder.At("text.db")).ReadRunsAsync(1, default), Throws.TypeOf<ArchiveException>().With.Message.Contains("text.db").And.Message.Not.Contains("\n"));
+        Assert.That(
+            async () => await new SqliteArchive(_folder.At("text.db")).ReadRunsAsync(1, default),
+            Throws.TypeOf<ArchiveException>().With.Message.Contains("text.db").And.Message.Not.Contains("\n"));
     }
 
     private protected override SqlArchive New() => new SqliteArchive(_folder.At(Path.GetRandomFileName()));

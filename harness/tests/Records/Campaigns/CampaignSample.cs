@@ -11,7 +11,13 @@ internal static class CampaignSample
 {
     /// <summary>A run that takes so long by its plan.</summary>
     public static CampaignRun Run(string name, double seconds = 10, ulong seed = 1) =>
-        new(name, "process", PlanSample.Of(PlanSample.Rollout(RolloutAction.Bootstrap, new Trigger { At = TimeSpan.FromSeconds(seconds) })) with { Seed = seed }, $"elastickv-jepsen scenario {name} --seed {seed}");
+        new(
+            name,
+            "process",
+            PlanSample.Of(
+                PlanSample.Rollout(
+                    RolloutAction.Bootstrap, new Trigger { At = TimeSpan.FromSeconds(seconds) })) with { Seed = seed },
+            $"elastickv-jepsen scenario {name} --seed {seed}");
 
     public static CampaignRun Scenario(string name, double seconds = 5, ulong seed = 1)
     {
@@ -20,7 +26,16 @@ internal static class CampaignSample
     }
 
     public static RunVerdict Judgement(Verdict verdict, string message = "r7 went back", string mechanism = "stale-read") => new(
-        [new CheckResult("linearizable", verdict, verdict == Verdict.Valid ? [] : [new Finding(verdict == Verdict.Unknown ? "few-reads" : mechanism, message)], ImmutableSortedDictionary<string, long>.Empty), new CheckResult("stats", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty)])
+        [
+            new CheckResult(
+                "linearizable",
+                verdict,
+                verdict == Verdict.Valid
+                    ? []
+                    : [new Finding(verdict == Verdict.Unknown ? "few-reads" : mechanism, message)],
+                ImmutableSortedDictionary<string, long>.Empty),
+            new CheckResult("stats", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty),
+        ])
     {
         Causes = verdict == Verdict.Invalid ? [new Cause(mechanism, "an older value was served after a newer one", new Finding(mechanism, message), 1)] : [],
     };

@@ -16,7 +16,9 @@ internal class ExpectationOutcomeTests
 
     [Test]
     public void An_expectation_takes_the_worst_verdict_of_its_checkers() =>
-        Assert.That(Of(("refusals", Verdict.Valid), ("live", Verdict.Unknown), ("coverage", Verdict.Unknown)), Is.EqualTo(new[] { "Starts. Valid ", "Lives. Unknown live", "Is seen. Unknown coverage" }));
+        Assert.That(
+            Of(("refusals", Verdict.Valid), ("live", Verdict.Unknown), ("coverage", Verdict.Unknown)),
+            Is.EqualTo(new[] { "Starts. Valid ", "Lives. Unknown live", "Is seen. Unknown coverage" }));
 
     [TestCase(UntestedReason.NotReached, Verdict.Valid, "not reached")]
     [TestCase(UntestedReason.Unsupported, Verdict.Valid, "unsupported")]

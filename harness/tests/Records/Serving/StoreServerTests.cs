@@ -103,7 +103,9 @@ internal sealed class StoreServerTests : IDisposable
     public async Task Nothing_outside_the_store_is_served(string path)
     {
         // An address of .NET would resolve the dots before it is sent.
-        var raw = new Uri($"http://127.0.0.1:{_server.Address.Port}{path.Replace("RUN", _run.Label, StringComparison.Ordinal)}", new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true });
+        var raw = new Uri(
+            $"http://127.0.0.1:{_server.Address.Port}{path.Replace("RUN", _run.Label, StringComparison.Ordinal)}",
+            new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true });
 
         using var answer = await _client.GetAsync(raw);
 

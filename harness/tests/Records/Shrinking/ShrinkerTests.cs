@@ -37,7 +37,15 @@ internal sealed class ShrinkerTests : IDisposable, IShrinkObserver
         Assert.Multiple(() =>
         {
             Assert.That(result.Plan.Steps.OfType<FaultBeginStep>().Select(step => step.Id), Is.EqualTo([guilty]));
-            Assert.That(PlanSize.Of(result.Plan), Has.Property("Rollout").Zero.And.Property("Time").LessThan(TimeSpan.FromSeconds(5)).And.Property("Clients").EqualTo(3).And.Property("Rate").EqualTo(50));
+            Assert.That(
+                PlanSize.Of(result.Plan),
+                Has.Property("Rollout").Zero.And
+                    .Property("Time")
+                    .LessThan(TimeSpan.FromSeconds(5)).And
+                    .Property("Clients")
+                    .EqualTo(3).And
+                    .Property("Rate")
+                    .EqualTo(50));
             Assert.That((result.Shown, result.Runs), Is.EqualTo((10, 10)));
         });
     }

@@ -33,7 +33,15 @@ internal sealed class PlanExecutorTests : IDisposable
         var control = new MemoryControl(_cluster);
         var calls = RolloutCalls.Create(_cluster, control);
         var keeper = new NodeKeeper(_cluster, control, _events.Timeline, _time);
-        var scene = new FaultScene(_cluster, keeper, new SidecarArchive(control, _events.Clock), control, new RolloutCaller(_cluster, control, calls), new ClientGate(), new FaultEvidence(_events.Timeline), _time);
+        var scene = new FaultScene(
+            _cluster,
+            keeper,
+            new SidecarArchive(control, _events.Clock),
+            control,
+            new RolloutCaller(_cluster, control, calls),
+            new ClientGate(),
+            new FaultEvidence(_events.Timeline),
+            _time);
         _watch = new EventWatch(_cluster, control, _time);
         _faults = new FaultDriver(scene, _events.Timeline);
         _captures = new CaptureDriver(_faults, _cluster, _events.Timeline, _time);

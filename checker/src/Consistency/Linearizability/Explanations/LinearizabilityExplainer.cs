@@ -55,7 +55,14 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
             Names = names,
             Pattern = pattern,
             Kind = found?.Kind ?? HistoryKinds.NotLinearizable,
-            Reasons = (isAbridged ? null : FindReasons(shown, names, partition)) ?? [pattern is null ? NoOrder(shown, culprit, names) : new Reason(Sentence(pattern.Message.Replace($"{shown.Name}: ", "", StringComparison.Ordinal)))],
+            Reasons = (isAbridged ? null : FindReasons(shown, names, partition))
+                ??
+                [
+                    pattern is null
+                        ? NoOrder(shown, culprit, names)
+                        : new Reason(
+                            Sentence(pattern.Message.Replace($"{shown.Name}: ", "", StringComparison.Ordinal))),
+                ],
         };
     }
 

@@ -14,7 +14,10 @@ internal readonly record struct NumberToken(int Start, int Length, int Line, boo
     public static bool IsDump(ReadOnlySpan<byte> line)
     {
         var digits = line.IndexOfAnyExcept(Alphabets.Hex);
-        return digits is >= ShortestOffset and <= LongestOffset && line[digits] is (byte)':' or (byte)' ' && digits + 1 < line.Length && line[digits + 1] is (byte)' ' or (>= (byte)'0' and <= (byte)'9') or (>= (byte)'a' and <= (byte)'f');
+        return digits is >= ShortestOffset and <= LongestOffset
+            && line[digits] is (byte)':' or (byte)' '
+            && digits + 1 < line.Length
+            && line[digits + 1] is (byte)' ' or (>= (byte)'0' and <= (byte)'9') or (>= (byte)'a' and <= (byte)'f');
     }
 
     /// <summary>Tokenizes the numbers in a range of text, skipping the offset column of a dump line.</summary>

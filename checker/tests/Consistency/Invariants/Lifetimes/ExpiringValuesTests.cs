@@ -111,5 +111,7 @@ internal class ExpiringValuesTests
         Value = value,
     });
 
-    private CheckResult Judge(params RunEvent[] timeline) => new ModelChecker("expiry", "expiry").Check(new RunRecord { History = new History(_history), Timeline = [.. timeline] }, CancellationToken.None);
+    private CheckResult Judge(params RunEvent[] timeline) =>
+        new ModelChecker("expiry", "expiry").Check(
+            new RunRecord { History = new History(_history), Timeline = [.. timeline] }, CancellationToken.None);
 }

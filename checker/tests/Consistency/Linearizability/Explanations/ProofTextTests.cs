@@ -42,7 +42,9 @@ internal sealed class ProofTextTests
         var names = new Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations.CallNames(Partitions.Single(new HistoryBuilder().Write(1, 0, 1).Read(1, 2, 3)));
 
         Assert.That(names.Of(OperationValue.Of(new string('x', 16))), Is.EqualTo(new string('x', 16)));
-        Assert.That(Enumerable.Range(0, 28).Select(i => names.Of(OperationValue.Of($"{i:d2} is a long value"))), Is.EqualTo(Enumerable.Range('A', 26).Select(letter => $"{(char)letter}").Concat(["V26", "V27"])));
+        Assert.That(
+            Enumerable.Range(0, 28).Select(i => names.Of(OperationValue.Of($"{i:d2} is a long value"))),
+            Is.EqualTo(Enumerable.Range('A', 26).Select(letter => $"{(char)letter}").Concat(["V26", "V27"])));
         Assert.That(names.Of(OperationValue.Of("01 is a long value")), Is.EqualTo("B"));
         Assert.That(names.OfState("01 is a long value"), Is.EqualTo("B"));
         Assert.That((names.OfState(""), names.OfState("7")), Is.EqualTo(("empty", "7")));

@@ -21,7 +21,11 @@ internal sealed class CounterBoundsTests
             foreach (var read in calls.Where(call => call.IsOk))
             {
                 var others = calls.Select(call => (Call: call, Amount: call.Function == "incr" ? 1 : call.Function == "add" ? call.Value.Integer!.Value : 0)).ToList();
-                long Sum(bool isAdded, bool isCertain) => others.Where(other => (other.Amount > 0) == isAdded && (isCertain ? other.Call.End < read.Start : other.Call.Start < read.End)).Sum(other => other.Amount);
+                long Sum(bool isAdded, bool isCertain) =>
+                    others.Where(other =>
+                        (other.Amount > 0) == isAdded
+                            && (isCertain ? other.Call.End < read.Start : other.Call.Start < read.End))
+                        .Sum(other => other.Amount);
                 var own = read.Function == "incr" ? 1 : 0;
                 var expected = (Sum(isAdded: true, isCertain: true) + Sum(isAdded: false, isCertain: false) + own, Sum(isAdded: true, isCertain: false) + Sum(isAdded: false, isCertain: true));
 

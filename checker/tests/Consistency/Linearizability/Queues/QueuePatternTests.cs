@@ -62,7 +62,14 @@ internal sealed class QueuePatternTests
             .. moments.Chunk(4).Select((own, number) =>
             {
                 Array.Sort(own);
-                return number == Elements - 1 ? new QueueElement(number, own[0], own[1]) : new QueueElement(number, own[0], own[1]) { Dequeue = 10 + number, DequeueStart = own[2], DequeueEnd = own[3] };
+                return number == Elements - 1
+                    ? new QueueElement(number, own[0], own[1])
+                    : new QueueElement(number, own[0], own[1])
+                    {
+                        Dequeue = 10 + number,
+                        DequeueStart = own[2],
+                        DequeueEnd = own[3],
+                    };
             }).OrderBy(element => element.EnqueueStart),
         ];
     }

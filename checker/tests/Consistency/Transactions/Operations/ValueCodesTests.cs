@@ -12,7 +12,14 @@ internal sealed class ValueCodesTests
     private static OperationValue[] Values =>
     [
         OperationValue.Nil, OperationValue.Of(0), OperationValue.Of(-1), OperationValue.Of(long.MinValue), OperationValue.Of(long.MaxValue), OperationValue.Of(1L << 62),
-        OperationValue.Of(""), OperationValue.Of("0"), OperationValue.Of("a"), OperationValue.Of("\0"), OperationValue.Of("a\0"), OperationValue.Of("ä"), OperationValue.Of("\ud800"), OperationValue.Of("\ufffd"),
+        OperationValue.Of(""),
+        OperationValue.Of("0"),
+        OperationValue.Of("a"),
+        OperationValue.Of("\0"),
+        OperationValue.Of("a\0"),
+        OperationValue.Of("ä"),
+        OperationValue.Of("\ud800"),
+        OperationValue.Of("\ufffd"),
         OperationValue.Of(new Word("a")), OperationValue.Of([OperationValue.Of("a")]),
         OperationValue.Of(new string('a', Long)), OperationValue.Of(new string('a', Long + 1)), OperationValue.Of(new string('a', Long) + "b"),
     ];

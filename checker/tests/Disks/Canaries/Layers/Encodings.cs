@@ -22,7 +22,12 @@ internal static class Encodings
         ["base64, third alignment"] = value => Encoding.ASCII.GetBytes(Convert.ToBase64String([0xA5, 0x5A, .. value])),
         ["base64 within more"] = value => Encoding.ASCII.GetBytes(Convert.ToBase64String([1, 2, 3, 4, .. value, 5, 6, 7, 8, 9])),
         ["base64 in lines"] = value => Encoding.ASCII.GetBytes(Convert.ToBase64String([.. new byte[40], .. value, .. new byte[70]], Base64FormattingOptions.InsertLineBreaks)),
-        ["base64 in lines of 64"] = value => Encoding.ASCII.GetBytes(string.Join('\n', Convert.ToBase64String([.. new byte[30], .. value, .. new byte[70]]).Chunk(64).Select(line => new string(line)))),
+        ["base64 in lines of 64"] = value => Encoding.ASCII.GetBytes(
+            string.Join(
+                '\n',
+                Convert.ToBase64String([.. new byte[30], .. value, .. new byte[70]])
+                    .Chunk(64)
+                    .Select(line => new string(line)))),
         ["base64url"] = value => Encoding.ASCII.GetBytes(System.Buffers.Text.Base64Url.EncodeToString([7, .. value])),
         ["UTF-16 little"] = value => Encoding.Unicode.GetBytes(Encoding.Latin1.GetString(value)),
         ["UTF-16 big"] = value => Encoding.BigEndianUnicode.GetBytes(Encoding.Latin1.GetString(value)),
@@ -48,18 +53,30 @@ internal static class Encodings
         ["xxd"] = value => Dumps.Xxd([1, 2, 3, .. value, 4]),
         ["od"] = value => Dumps.Od([1, 2, .. value, 4, 5]),
         ["od -b"] = value => Dumps.OdBytes([1, 2, 3, .. value, 4]),
-        ["base64 in YAML"] = value => Encoding.ASCII.GetBytes("|\n    " + string.Join("\n    ", Convert.ToBase64String([.. new byte[30], .. value, .. new byte[70]]).Chunk(64).Select(line => new string(line)))),
+        ["base64 in YAML"] = value => Encoding.ASCII.GetBytes(
+            "|\n    "
+                + string.Join(
+                    "\n    ",
+                    Convert.ToBase64String([.. new byte[30], .. value, .. new byte[70]])
+                        .Chunk(64)
+                        .Select(line => new string(line)))),
         ["base32"] = value => OldEncodings.Base32([9, .. value]),
         ["base32, small letters"] = value => Encoding.ASCII.GetBytes(Encoding.ASCII.GetString(OldEncodings.Base32([9, .. value])).ToLowerInvariant()),
         ["Ascii85"] = value => OldEncodings.Ascii85([9, 7, .. value, 1, 2, 3, 4]),
         ["uuencode"] = value => OldEncodings.Uuencode([.. new byte[31], .. value, .. new byte[9]]),
-        ["quoted-printable"] = value => Encoding.ASCII.GetBytes(string.Concat(value.Select((b, i) => (i % 20 == 19 ? "=\r\n" : "") + (b is > 0x20 and < 0x7F and not (byte)'=' ? $"{(char)b}" : $"={b:X2}")))),
+        ["quoted-printable"] = value => Encoding.ASCII.GetBytes(
+            string.Concat(
+                value.Select((b, i) =>
+                    (i % 20 == 19 ? "=\r\n" : "")
+                        + (b is > 0x20 and < 0x7F and not (byte)'=' ? $"{(char)b}" : $"={b:X2}")))),
         ["numbered characters"] = value => Encoding.ASCII.GetBytes(string.Concat(value.Select(b => $"&#{b};"))),
         ["numbered characters, hex"] = value => Encoding.ASCII.GetBytes(string.Concat(value.Select(b => $"&#x{b:x};"))),
         ["gzip"] = value => Compress(value, stream => new GZipStream(stream, CompressionLevel.Optimal)),
         ["zlib"] = value => Compress(value, stream => new ZLibStream(stream, CompressionLevel.Optimal)),
         ["zlib, fastest"] = value => Compress(value, stream => new ZLibStream(stream, CompressionLevel.Fastest)),
-        ["zlib, smallest"] = value => Compress([.. Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("some text to compress ", 40))), .. value], stream => new ZLibStream(stream, CompressionLevel.SmallestSize)),
+        ["zlib, smallest"] = value => Compress(
+            [.. Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat("some text to compress ", 40))), .. value],
+            stream => new ZLibStream(stream, CompressionLevel.SmallestSize)),
         ["zlib, stored"] = value => Compress(value, stream => new ZLibStream(stream, CompressionLevel.NoCompression)),
         ["base64 of gzip"] = value => Encoding.ASCII.GetBytes(Convert.ToBase64String(Compress(value, stream => new GZipStream(stream, CompressionLevel.Optimal)))),
         ["hex inside JSON inside base64"] = value => Encoding.ASCII.GetBytes(Convert.ToBase64String(JsonSerializer.SerializeToUtf8Bytes(new { blob = Convert.ToHexString(value) }))),

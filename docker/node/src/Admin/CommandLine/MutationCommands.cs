@@ -102,7 +102,10 @@ internal static class MutationCommands
         foreach (CapabilityVerdict verdict in summary)
         {
             await context.WriteAsync(string.Create(
-                CultureInfo.InvariantCulture, $"  full_node_id={verdict.FullNodeId} encryption_capable={(verdict.EncryptionCapable ? "true" : "false")} sidecar_present={(verdict.SidecarPresent ? "true" : "false")} build_sha={verdict.BuildSha}"));
+                CultureInfo.InvariantCulture,
+                $"  full_node_id={verdict.FullNodeId} "
+                    + $"encryption_capable={(verdict.EncryptionCapable ? "true" : "false")} "
+                    + $"sidecar_present={(verdict.SidecarPresent ? "true" : "false")} build_sha={verdict.BuildSha}"));
         }
     }
 

@@ -12,7 +12,13 @@ namespace Elastickv.Node.Admin.Services;
 /// Implements EnableStorageEnvelope and EnableRaftEnvelope, which turn on encryption of stored values and of the Raft
 /// log (spec §6.3, §6.4, §7.2). A repeated call returns the original log index.
 /// </summary>
-internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, EntryProposer proposer, CapabilityCheck capability, WriterChecks writers, Func<CancellationToken, CancellationToken> patience)
+internal sealed class CutoverMethods(
+    IEncryptionState state,
+    MutationGate gate,
+    EntryProposer proposer,
+    CapabilityCheck capability,
+    WriterChecks writers,
+    Func<CancellationToken, CancellationToken> patience)
 {
     public static string NeedsOneGroup(int groups) =>
         $"requires exactly one shard group until per-group raft cutover indexes are implemented (got {groups})";

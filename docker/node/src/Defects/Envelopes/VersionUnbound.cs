@@ -16,7 +16,9 @@ internal sealed class VersionUnbound() : Defect("version-unbound", "D-13")
 
     private sealed class Loose(IValueSealer sealer) : SealerDecorator(sealer)
     {
-        public override int Seal(ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) => base.Seal(header, rowKey[..^RowKey.SuffixSize], value, destination);
+        public override int Seal(
+            ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) =>
+            base.Seal(header, rowKey[..^RowKey.SuffixSize], value, destination);
 
         public override byte[] Open(ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> body) => base.Open(header, rowKey[..^RowKey.SuffixSize], body);
     }

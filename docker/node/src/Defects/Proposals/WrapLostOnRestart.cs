@@ -9,5 +9,11 @@ internal sealed class WrapLostOnRestart() : Defect("wrap-lost-on-restart", "D-55
 
     public override Detector FoundBy => new("restart-after-entry", "refusals");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Append = (append, cipher) => cipher is { AtStart.RaftEnvelopeCutoverIndex: not 0 } ? data => append(ProposedData.InClear(data, cipher)) : append };
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Append = (append, cipher) =>
+            cipher is { AtStart.RaftEnvelopeCutoverIndex: not 0 }
+                ? data => append(ProposedData.InClear(data, cipher))
+                : append,
+    };
 }

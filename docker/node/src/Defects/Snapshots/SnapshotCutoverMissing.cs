@@ -10,5 +10,12 @@ internal sealed class SnapshotCutoverMissing() : Defect("snapshot-cutover-missin
 
     public override Detector FoundBy => new("compaction-then-restart", "envelopes");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Snapshots = seams.Snapshots with { Write = (path, header, rows) => FsmSnapshotWriter.Write(path, header with { RaftEnvelopeCutover = 0 }, rows) } };
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Snapshots = seams.Snapshots with
+        {
+            Write =
+                (path, header, rows) => FsmSnapshotWriter.Write(path, header with { RaftEnvelopeCutover = 0 }, rows),
+        },
+    };
 }

@@ -9,7 +9,13 @@ internal sealed class SnapshotCutoverZero() : Defect("snapshot-cutover-zero", "D
 
     public override Detector FoundBy => new("compaction-then-restart", "envelopes");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Snapshots = seams.Snapshots with { Write = (path, header, rows) => FsmSnapshotWriter.WriteEncoded(path, Unfilled(header), rows) } };
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Snapshots = seams.Snapshots with
+        {
+            Write = (path, header, rows) => FsmSnapshotWriter.WriteEncoded(path, Unfilled(header), rows),
+        },
+    };
 
     private static byte[] Unfilled(SnapshotHeader header) => header.RaftEnvelopeCutover == 0 ? header.Encode() : [.. header.Encode()[..^sizeof(ulong)], .. new byte[sizeof(ulong)]];
 }

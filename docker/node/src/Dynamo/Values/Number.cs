@@ -19,7 +19,9 @@ internal readonly record struct Number : IComparable<Number>
         if (length > MaxDigits)
             throw DynamoException.Validation("Attempting to store more than 38 significant digits in a Number");
         if (!digits.IsZero && magnitude is > MaxMagnitude or < MinMagnitude)
-            throw DynamoException.Validation($"Number {(magnitude > 0 ? "overflow" : "underflow")}. Attempting to store a number with magnitude {(magnitude > 0 ? "larger" : "smaller")} than supported range");
+            throw DynamoException.Validation(
+                $"Number {(magnitude > 0 ? "overflow" : "underflow")}. Attempting to store a number with magnitude "
+                    + $"{(magnitude > 0 ? "larger" : "smaller")} than supported range");
         (Digits, Exponent) = (digits, digits.IsZero ? 0 : exponent);
     }
 

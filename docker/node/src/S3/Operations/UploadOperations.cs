@@ -68,7 +68,11 @@ internal static class UploadOperations
     private static byte[] Find(S3Request request, WriteView view) => view.Read.Get(RowKeys.Upload(request.Bucket, request.Key, request.UploadId)) ?? throw S3Exception.NoUpload();
 
     private static ObjectRow Find(S3Request request, WriteView view, int number, string tag) =>
-        view.Read.Get(RowKeys.Part(request.Bucket, request.Key, request.UploadId, number)) is { } row && ObjectRow.Decode(row) is var part && part.Tag == tag ? part : throw S3Exception.BadPart(number);
+        view.Read.Get(RowKeys.Part(request.Bucket, request.Key, request.UploadId, number)) is { } row
+            && ObjectRow.Decode(row) is var part
+            && part.Tag == tag
+            ? part
+            : throw S3Exception.BadPart(number);
 
     private static List<(int Number, string Tag)> Listed(ReadOnlyMemory<byte> body)
     {

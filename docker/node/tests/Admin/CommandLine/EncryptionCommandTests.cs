@@ -50,7 +50,11 @@ public sealed class EncryptionCommandTests
         Assert.That(
             await RunAsync("register-writer", "--dek-id", "3", "--full-node-id", _node, "--local-epoch", "0"),
             Is.EqualTo((0, $"registered dek_id=3 full_node_id={_node} local_epoch=0 applied_index=105")));
-        Assert.That((await RunAsync("status")).Output, Does.Contain("sidecar_state:\n  active_storage_id: 3\n  active_raft_id: 2\n  storage_envelope_active: true\n  raft_envelope_cutover_index: 104\n  latest_applied_index: 104\n  wrapped_dek_ids: [1 2 3]"));
+        Assert.That(
+            (await RunAsync("status")).Output,
+            Does.Contain(
+                "sidecar_state:\n  active_storage_id: 3\n  active_raft_id: 2\n  storage_envelope_active: true\n  "
+                    + "raft_envelope_cutover_index: 104\n  latest_applied_index: 104\n  wrapped_dek_ids: [1 2 3]"));
     }
 
     [Test]

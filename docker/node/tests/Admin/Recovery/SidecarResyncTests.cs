@@ -37,7 +37,9 @@ public sealed class SidecarResyncTests
         Assert.That(output.Trim(), Is.EqualTo($"resynced raft_applied_index={leader.RaftAppliedIndex} active_storage_id=3 active_raft_id=2 keys=3 from={served.Address}"));
         Sidecar rebuilt = File.Read()!;
         Assert.That((rebuilt.RaftAppliedIndex, rebuilt.ActiveStorage, rebuilt.ActiveRaft), Is.EqualTo((leader.RaftAppliedIndex, 3u, 2u)));
-        Assert.That((rebuilt.StorageEnvelopeActive, rebuilt.StorageEnvelopeCutoverIndex, rebuilt.RaftEnvelopeCutoverIndex), Is.EqualTo((true, leader.StorageEnvelopeCutoverIndex, leader.RaftEnvelopeCutoverIndex)));
+        Assert.That(
+            (rebuilt.StorageEnvelopeActive, rebuilt.StorageEnvelopeCutoverIndex, rebuilt.RaftEnvelopeCutoverIndex),
+            Is.EqualTo((true, leader.StorageEnvelopeCutoverIndex, leader.RaftEnvelopeCutoverIndex)));
         foreach ((uint id, SidecarKey key) in rebuilt.Keys)
         {
             Assert.That(key.Wrapped.ToArray(), Is.EqualTo(leader.Keys[id].Wrapped.ToArray()));

@@ -262,7 +262,14 @@ public sealed class EncryptionAdminPreconditionTests
         cluster.PeerEpochs[1] = 4;
         await cluster.Service.RegisterEncryptionWriterAsync(Register(node: "n2", epoch: 4), default);
 
-        foreach (RegisterEncryptionWriterRequest bad in new[] { Register(node: "n2", epoch: 3), Register(node: "n2", epoch: 5), Register(dek: 9, node: "n2"), Register(node: "stranger"), Register(dek: 2, node: "n2", epoch: 1) })
+        foreach (RegisterEncryptionWriterRequest bad in new[]
+        {
+            Register(node: "n2", epoch: 3),
+            Register(node: "n2", epoch: 5),
+            Register(dek: 9, node: "n2"),
+            Register(node: "stranger"),
+            Register(dek: 2, node: "n2", epoch: 1),
+        })
             Assert.That((await FakeCluster.RefusedAsync(() => cluster.Service.RegisterEncryptionWriterAsync(bad, default))).Code, Is.EqualTo(RpcCode.FailedPrecondition));
 
         cluster.Probes["n2:raft"] = _ => throw new RpcException(RpcCode.Unavailable, "gone");

@@ -22,7 +22,16 @@ public sealed class RaftAdminServiceTests
     [Test]
     public async Task Status_reports_the_Raft_state_of_the_node()
     {
-        _cluster.Status = _cluster.Status with { Role = "follower", LeaderId = "n2", LeaderAddress = "n2:raft", Term = 3, CommitIndex = 9, AppliedIndex = 7, LastContact = TimeSpan.FromMilliseconds(5) };
+        _cluster.Status = _cluster.Status with
+        {
+            Role = "follower",
+            LeaderId = "n2",
+            LeaderAddress = "n2:raft",
+            Term = 3,
+            CommitIndex = 9,
+            AppliedIndex = 7,
+            LastContact = TimeSpan.FromMilliseconds(5),
+        };
 
         RaftAdminStatusResponse status = await _service.StatusAsync(new RaftAdminStatusRequest(), default);
 

@@ -19,7 +19,11 @@ internal static class RefusalOrder
         new("KEK not loadable", "failed to load KEK from", node => File.SetUnixFileMode(node.Kek, UnixFileMode.UserRead | UnixFileMode.OtherRead)),
         new("sidecar without the flag", "sidecar present on disk but --encryption-enabled is not set", node => node.Without("encryption-enabled")),
         new("no KEK source", "no KEK source (--kekFile)", node => node.Without("kekFile")),
-        new("sidecar readable by others", "encryption: sidecar is group/world-accessible", node => File.SetUnixFileMode(node.SidecarPath, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.OtherRead)),
+        new(
+            "sidecar readable by others",
+            "encryption: sidecar is group/world-accessible",
+            node => File.SetUnixFileMode(
+                node.SidecarPath, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.OtherRead)),
         new("key 1 does not unwrap", "configured KEK cannot unwrap one or more wrapped DEKs in the sidecar; refusing to start: key_id 1", node => Unwrappable(node, "1")),
         new("key 3 does not unwrap", "configured KEK cannot unwrap one or more wrapped DEKs in the sidecar; refusing to start: key_id 3", node => Unwrappable(node, "3")),
         new("storage epoch exhausted", "local_epoch=0xFFFF saturation; rotate it: storage key_id 3", node => Epoch(node, "3", 0xFFFF)),

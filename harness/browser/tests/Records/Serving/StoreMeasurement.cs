@@ -6,7 +6,10 @@ using Microsoft.Playwright;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 
-/// <summary>How fast a store is in a browser, for <c>make bench</c>: seconds until it can be used, frames a second while somebody scrolls, types and filters, seconds until two runs or the trends are drawn.</summary>
+/// <summary>
+/// How fast a store is in a browser, for <c>make bench</c>: seconds until it can be used, frames a second while
+/// somebody scrolls, types and filters, seconds until two runs or the trends are drawn.
+/// </summary>
 [Explicit("It measures, and asserts no time: make bench runs it.")]
 [Category("Measurement")]
 internal sealed class StoreMeasurement
@@ -64,7 +67,9 @@ internal sealed class StoreMeasurement
 
         await TestContext.Progress.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
-            $"  store of {Runs:N0} runs: served after {started:0.00} s, ready after {ready:0.00} s, {frames[0]:0} frames a second while scrolling, {frames[1]:0} while typing, {frames[2]:0} while filtering, two runs compared after {compared:0.00} s, trends drawn after {trends:0.00} s"));
+            $"  store of {Runs:N0} runs: served after {started:0.00} s, ready after {ready:0.00} s, {frames[0]:0} "
+                + $"frames a second while scrolling, {frames[1]:0} while typing, {frames[2]:0} while filtering, two "
+                + $"runs compared after {compared:0.00} s, trends drawn after {trends:0.00} s"));
         Assert.That(troubles, Is.Empty);
     }
 

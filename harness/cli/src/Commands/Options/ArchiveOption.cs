@@ -9,7 +9,10 @@ namespace Elastickv.Jepsen.Cli.Commands.Options;
 internal sealed class ArchiveOption : Option<string?>
 {
     public ArchiveOption()
-        : this("--archive", "PostgreSQL database that archives the run and its history for trends: postgres://user@host/database, or an Npgsql connection string. [default: the file archive.db in the store]")
+        : this(
+            "--archive",
+            "PostgreSQL database that archives the run and its history for trends: postgres://user@host/database, or "
+                + "an Npgsql connection string. [default: the file archive.db in the store]")
     {
     }
 

@@ -12,7 +12,11 @@ namespace Elastickv.Jepsen.Cli.Commands.Options;
 /// <summary>Defines the options of <c>scenario</c> and parses them into run requests.</summary>
 internal sealed class ScenarioOptions
 {
-    private readonly Argument<string> _scenario = new("name") { Description = $"A built-in scenario ({Executable.Name} scenarios lists them), a scenario file (FILE.json), or a planted defect, which runs its scenario." };
+    private readonly Argument<string> _scenario = new("name")
+    {
+        Description = $"A built-in scenario ({Executable.Name} scenarios lists them), a scenario file (FILE.json), or "
+            + $"a planted defect, which runs its scenario.",
+    };
     private readonly ClusterOptions _cluster = new();
     private readonly RequestsOption _requests = new();
     private readonly NodeSetupOptions _setup = new();

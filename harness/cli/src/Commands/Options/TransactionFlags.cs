@@ -60,7 +60,9 @@ internal sealed class TransactionFlags
     private static string ReadAnomaly(string name)
     {
         var names = ConsistencyModels.AnomalyNames.ToList();
-        var full = name.Replace("G-single", "G-single-item", StringComparison.Ordinal).Replace("G-nonadjacent", "G-nonadjacent-item", StringComparison.Ordinal).Replace("-item-item", "-item", StringComparison.Ordinal);
+        var full = name.Replace("G-single", "G-single-item", StringComparison.Ordinal)
+            .Replace("G-nonadjacent", "G-nonadjacent-item", StringComparison.Ordinal)
+            .Replace("-item-item", "-item", StringComparison.Ordinal);
         return names.Contains(full) ? full : throw new BadInputException($"--anomalies {name} is unknown: use {string.Join(", ", names)}.");
     }
 

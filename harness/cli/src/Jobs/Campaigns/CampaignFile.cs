@@ -9,7 +9,10 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Reads a user-defined campaign from JSON. See <c>Example</c>.</summary>
 internal static class CampaignFile
 {
-    public const string Example = """{"complete": true, "parts": [{"scenarios": ["all", "-kek-matrix"], "seeds": [1, 2]}, {"scenarios": ["random"], "workloads": ["all"], "seeds": [7], "time-limit": 120, "faults": "kill,pause"}]}""";
+    public const string Example =
+        """{"complete": true, "parts": [{"scenarios": ["all", "-kek-matrix"], "seeds": [1, 2]}, """
+        + """{"scenarios": ["random"], "workloads": ["all"], "seeds": [7],"""
+        + """ "time-limit": 120, "faults": "kill,pause"}]}""";
 
     /// <summary>
     /// Names of built-in scenarios that were not reserved in earlier releases. A scenario file with one of these names

@@ -23,7 +23,11 @@ internal static class ShrinkSession
 {
     public static async Task<int> RunAsync(ShrinkOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"looking for a smaller plan that reproduces {order.Cause.Mechanism}: {order.Cause.What}; at most {order.Budget.TotalMinutes:0.#} min"));
+        await output.WriteLineAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"looking for a smaller plan that reproduces {order.Cause.Mechanism}: {order.Cause.What}; at most "
+                    + $"{order.Budget.TotalMinutes:0.#} min"));
         await output.WriteLineAsync($"{order.Subject.Driver}\nthe plan has {PlanSize.Of(order.Plan)}");
         var node = order.Subject.Node with { Digest = await Subjects.DigestAsync(order.Subject.Node, engine: null, signals.Stop) };
         if (order.Folder.ReadSubject() is { } recorded && SubjectText.Change(recorded, node) is { } change)

@@ -26,7 +26,11 @@ internal static class NodeCommit
     public static string? OfLabels(IReadOnlyDictionary<string, string> labels) =>
         labels.GetValueOrDefault("org.opencontainers.image.revision") is { Length: > 0 } commit ? commit : null;
 
-    private static string? SuiteCommit => typeof(NodeCommit).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+', 2) is [_, var commit] ? commit : null;
+    private static string? SuiteCommit =>
+        typeof(NodeCommit).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
+            ?.InformationalVersion.Split('+', 2) is [_, var commit]
+            ? commit
+            : null;
 
     private static string? ReadAfter(string path, ReadOnlySpan<byte> stamp, int length)
     {

@@ -79,11 +79,25 @@ internal static class AuditText
     {
         foreach (var (capture, image) in report.Captures)
             yield return Invariant($"{image.QualifiedNode,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
-        yield return Invariant($"searched  {report.GetCounter("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for {report.GetCounter("canary-scan", "canaries")} values and {report.GetCounter("canary-scan", "secrets")} keys in every encoding");
-        yield return Invariant($"store     {Envelopes("row-files")} files with {Envelopes("rows")} rows: {Envelopes("clear-rows")} cleartext, {Envelopes("tombstones")} tombstones, {Envelopes("sealed-rows")} encrypted, of which {Envelopes("opened-rows")} decrypted");
+        yield return string.Create(
+            CultureInfo.InvariantCulture,
+            $"searched  {report.GetCounter("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for "
+                + $"{report.GetCounter("canary-scan", "canaries")} values and "
+                + $"{report.GetCounter("canary-scan", "secrets")} keys in every encoding");
+        yield return string.Create(
+            CultureInfo.InvariantCulture,
+            $"store     {Envelopes("row-files")} files with {Envelopes("rows")} rows: {Envelopes("clear-rows")} "
+                + $"cleartext, {Envelopes("tombstones")} tombstones, {Envelopes("sealed-rows")} encrypted, of which "
+                + $"{Envelopes("opened-rows")} decrypted");
         if (!report.Run.Canaries.IsEmpty)
-            yield return Invariant($"values    {Envelopes("values-compared")} rows compared with what clients wrote to their keys, {Envelopes("newest-values-compared")} of them the newest of their key");
-        yield return Invariant($"Raft log  {Envelopes("wal-files")} files with {Envelopes("wal-entries")} entries: {Envelopes("sealed-entries")} encrypted, of which {Envelopes("opened-entries")} decrypted");
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"values    {Envelopes("values-compared")} rows compared with what clients wrote to their keys, "
+                    + $"{Envelopes("newest-values-compared")} of them the newest of their key");
+        yield return string.Create(
+            CultureInfo.InvariantCulture,
+            $"Raft log  {Envelopes("wal-files")} files with {Envelopes("wal-entries")} entries: "
+                + $"{Envelopes("sealed-entries")} encrypted, of which {Envelopes("opened-entries")} decrypted");
         yield return Invariant($"nonces    {report.GetCounter("nonces", "nonces")} distinct, from {report.GetCounter("nonces", "writers")} registered writers");
         yield return Invariant($"replicas  {report.GetCounter("replicas", "rows-compared")} rows compared between nodes in {report.GetCounter("replicas", "state-pairs")} pairs of stores");
         yield return Invariant($"bytes     {Bytes("parsed")} parsed, {Bytes("left-behind")} expected leftovers, {Bytes("unexplained")} unexplained");

@@ -57,7 +57,9 @@ internal sealed class CheckersBench(TextWriter output)
         var checkBytes = GC.GetTotalAllocatedBytes(precise: true) - allocated;
         var best = Enumerable.Range(0, Runs).Min(_ => Time(() => checker.Check(table, cancellationToken).Verdict).Time);
         GC.KeepAlive(table);
-        await LineAsync($"{name,-46} {table.EventCount,9}  {VerdictName.Of(verdict),-7} {Seconds(first)} {Seconds(best)} {historyBytes / Megabyte,6:0} MiB {checkBytes / Megabyte,6:0} MiB {limit,5} s");
+        await LineAsync(
+            $"{name,-46} {table.EventCount,9}  {VerdictName.Of(verdict),-7} {Seconds(first)} {Seconds(best)} "
+                + $"{historyBytes / Megabyte,6:0} MiB {checkBytes / Megabyte,6:0} MiB {limit,5} s");
     }
 
     private async Task MeasureFilesAsync(int transactions, CancellationToken cancellationToken)
@@ -96,7 +98,10 @@ internal sealed class CheckersBench(TextWriter output)
             var bytes = new FileInfo(path).Length;
             var verdict = VerdictName.Of(judgement.Report.Result.Verdict);
             var rate = bytes / judgement.ParseTime.TotalSeconds / 1e6;
-            await LineAsync($"{$"{model}, {consistency ?? FormatNames.NameOf(format)}",-46} {judgement.Events,9}  {verdict,-7} {Seconds(judgement.ParseTime)} {Seconds(judgement.CheckTime)} {bytes / 1e6,6:0} MB {rate,6:0} MB/s {PeakBytes() / Megabyte,9:0} MiB {wanted,12}");
+            await LineAsync(
+                $"{$"{model}, {consistency ?? FormatNames.NameOf(format)}",-46} {judgement.Events,9}  {verdict,-7} "
+                    + $"{Seconds(judgement.ParseTime)} {Seconds(judgement.CheckTime)} {bytes / 1e6,6:0} MB {rate,6:0} "
+                    + $"MB/s {PeakBytes() / Megabyte,9:0} MiB {wanted,12}");
         }
         finally
         {

@@ -35,7 +35,10 @@ internal static class ClearDisk
             0 => string.Create(CultureInfo.InvariantCulture, $"{{\"level\":\"info\",\"msg\":\"snapshot sent\",\"index\":{number},\"sha256\":\"{NewDigest(random)}\"}}"),
             1 => string.Create(CultureInfo.InvariantCulture, $"2026/11/22 10:16:21 peer {number % 5} answered {Convert.ToBase64String(Encoding.ASCII.GetBytes(NewDigest(random)[..30]))}"),
             < 10 => string.Create(CultureInfo.InvariantCulture, $"elastickv_raft_applied_index{{group=\"{number % 7}\",node=\"n{number % 3}\"}} {number}"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"{{\"time\":\"2026-11-22T10:16:{number % 60:00}.{number:000000}Z\",\"level\":\"debug\",\"msg\":\"applied entry\",\"index\":{number},\"group\":{number % 7}}}"),
+            _ => string.Create(
+                CultureInfo.InvariantCulture,
+                $"{{\"time\":\"2026-11-22T10:16:{number % 60:00}.{number:000000}Z\",\"level\":\"debug\","
+                    + $"\"msg\":\"applied entry\",\"index\":{number},\"group\":{number % 7}}}"),
         };
     }
 

@@ -122,7 +122,15 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
     private static ImmutableArray<Canary> OwnCanaries()
     {
         using var codec = new CanaryCodec(Seed);
-        return [.. Enumerable.Range(0, OwnValues).Select(number => new Canary(Phase.Phase1, "r1", CanaryCodec.OnDisk(codec.Encode(new CanaryContent(number, number % 50, 2, number % 15))), Acked: true))];
+        return
+        [
+            .. Enumerable.Range(0, OwnValues)
+                .Select(number => new Canary(
+                    Phase.Phase1,
+                    "r1",
+                    CanaryCodec.OnDisk(codec.Encode(new CanaryContent(number, number % 50, 2, number % 15))),
+                    Acked: true)),
+        ];
     }
 
     /// <summary>Generates random values, with a different seed from the files so that none occurs in them.</summary>

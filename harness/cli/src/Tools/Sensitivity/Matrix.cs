@@ -24,7 +24,15 @@ internal sealed class Matrix
     public Matrix(ImmutableArray<PlantedDefect> known, IEnumerable<TrialOutcome> outcomes)
     {
         var rows = outcomes.GroupBy(outcome => outcome.Trial.Row, StringComparer.Ordinal).Select(row => row.ToImmutableArray()).ToList();
-        _defects = [.. rows.Where(row => row[0].Trial.Defect is not null).Select(row => new MatrixRow(row, known.IndexOf(row[0].Trial.Defect!) < SevereDefectCount ? MinSevereDetectionRate : MinDetectionRate))];
+        _defects =
+        [
+            .. rows.Where(row => row[0].Trial.Defect is not null)
+                .Select(row => new MatrixRow(
+                    row,
+                    known.IndexOf(row[0].Trial.Defect!) < SevereDefectCount
+                        ? MinSevereDetectionRate
+                        : MinDetectionRate)),
+        ];
         _correct = [.. rows.Where(row => row[0].Trial.Defect is null).Select(row => new MatrixRow(row, MinCorrectPassRate))];
     }
 
@@ -68,7 +76,10 @@ internal sealed class Matrix
         foreach (var row in _defects)
         {
             var defect = row.Trial.Defect!;
-            output.WriteLine($"| {defect.Name} | {defect.Id} | {defect.Scenario} | {defect.Checker} | {row.Expected} of {row.Outcomes.Length} | {string.Join(", ", row.Alarms)} | {Seconds(row.Median)} | {Mark(row)} |");
+            output.WriteLine(
+                $"| {defect.Name} | {defect.Id} | {defect.Scenario} | {defect.Checker} | {row.Expected} of "
+                    + $"{row.Outcomes.Length} | {string.Join(", ", row.Alarms)} | {Seconds(row.Median)} | {Mark(row)} "
+                    + $"|");
         }
     }
 

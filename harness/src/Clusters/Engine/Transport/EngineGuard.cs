@@ -33,7 +33,11 @@ internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress addres
         {
             var response = await base.SendAsync(request, either.Token);
             var stream = await response.Content.ReadAsStreamAsync(either.Token);
-            var answer = new TimedStream(stream, waits || follows ? Timeout.InfiniteTimeSpan : CallLimit, time, e => isStream && e is not null ? e : NoAnswer(path, e is null ? TimeoutReason : e.Message, e));
+            var answer = new TimedStream(
+                stream,
+                waits || follows ? Timeout.InfiniteTimeSpan : CallLimit,
+                time,
+                e => isStream && e is not null ? e : NoAnswer(path, e is null ? TimeoutReason : e.Message, e));
             response.Content = new TimedContent(response.Content, answer);
             if (throwsRefusals && response.StatusCode >= HttpStatusCode.BadRequest)
                 throw new EngineException(response.StatusCode, await MessageAsync(response, either.Token));

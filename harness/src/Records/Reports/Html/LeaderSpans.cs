@@ -50,7 +50,11 @@ internal static partial class LeaderSpans
         };
 
     private static NodeSpan UntilItStopped(NodeSpan lead, IReadOnlyCollection<NodeSpan> troubles) =>
-        troubles.Where(trouble => trouble.Node == lead.Node && trouble.State is (NodeSpanState.Down or NodeSpanState.Halted or NodeSpanState.Refused) && trouble.From > lead.From).MinBy(trouble => trouble.From) is { } stop
+        troubles.Where(trouble =>
+            trouble.Node == lead.Node
+                && trouble.State is (NodeSpanState.Down or NodeSpanState.Halted or NodeSpanState.Refused)
+                && trouble.From > lead.From)
+            .MinBy(trouble => trouble.From) is { } stop
             && !(lead.To < stop.From)
             ? lead with { To = stop.From }
             : lead;
@@ -78,6 +82,10 @@ internal static partial class LeaderSpans
         new(node, NodeSpanState.Leader, from, to, string.Create(CultureInfo.InvariantCulture, $"leader of term {term}"));
 
     /// <summary>Matches the leadership change messages of etcd's raft library and the reference node.</summary>
-    [GeneratedRegex(@"(?<won>became leader at|raft: leads) term (?<term>\d+)|became (follower|candidate|pre-candidate) at term|raft: lost the lead", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    [GeneratedRegex(
+        @"(?<won>became leader at|raft: leads) term (?<term>\d+)"
+            + "|became (follower|candidate|pre-candidate) at term|raft: lost the lead",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Change();
 }

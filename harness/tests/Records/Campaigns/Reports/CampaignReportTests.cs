@@ -69,7 +69,11 @@ internal sealed class CampaignReportTests
     public void JUnit_has_a_case_for_each_scenario_and_checker_whatever_the_seed()
     {
         var root = ReadJUnit();
-        var cases = root.Descendants("testcase").ToDictionary(test => $"{(string?)test.Attribute("classname")} {(string?)test.Attribute("name")}", test => test.Elements().FirstOrDefault()?.Name.LocalName, StringComparer.Ordinal);
+        var cases = root.Descendants("testcase")
+            .ToDictionary(
+                test => $"{(string?)test.Attribute("classname")} {(string?)test.Attribute("name")}",
+                test => test.Elements().FirstOrDefault()?.Name.LocalName,
+                StringComparer.Ordinal);
 
         Assert.That(cases, Is.EquivalentTo(new Dictionary<string, string?>(StringComparer.Ordinal)
         {

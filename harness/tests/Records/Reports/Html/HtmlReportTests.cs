@@ -19,11 +19,31 @@ internal class HtmlReportTests
             time += columns["invokedAfter"][i];
             index += columns["invocation"][i];
             var (call, error) = (calls[i], calls[i].Outcome == OperationType.Fail ? history[(int)calls[i].CompleteIndex].Error : null);
-            var told = (page.Name("functionNames", columns["function"][i]), page.Name("keyNames", columns["key"][i]), page.Name("nodeNames", columns["node"][i]), page.Values[columns["value"][i]], page.Name("errors", columns["error"][i]));
-            var numbers = (time * 1000, (int)columns["process"][i], (OperationType)columns["outcome"][i], index, columns["completion"][i] == 0 ? -1 : index + columns["completion"][i], (long)columns["lasted"][i]);
+            var told = (
+                page.Name("functionNames", columns["function"][i]),
+                page.Name("keyNames", columns["key"][i]),
+                page.Name("nodeNames", columns["node"][i]),
+                page.Values[columns["value"][i]],
+                page.Name("errors", columns["error"][i]));
+            var numbers = (
+                time * 1000,
+                (int)columns["process"][i],
+                (OperationType)columns["outcome"][i],
+                index,
+                columns["completion"][i] == 0 ? -1 : index + columns["completion"][i],
+                (long)columns["lasted"][i]);
 
             Assert.That(told, Is.EqualTo((call.Function, call.Key, call.Node, call.Value.Text, error)));
-            Assert.That(numbers, Is.EqualTo((call.InvokeTime, call.Process, call.Outcome, call.InvokeIndex, call.CompleteIndex, call.CompleteIndex < 0 ? 0 : (call.CompleteTime - call.InvokeTime) / 1000 + 1)));
+            Assert.That(
+                numbers,
+                Is.EqualTo(
+                    (
+                        call.InvokeTime,
+                        call.Process,
+                        call.Outcome,
+                        call.InvokeIndex,
+                        call.CompleteIndex,
+                        call.CompleteIndex < 0 ? 0 : (call.CompleteTime - call.InvokeTime) / 1000 + 1)));
         }
     }
 

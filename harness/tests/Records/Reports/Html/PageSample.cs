@@ -75,7 +75,17 @@ internal static class PageSample
     ])
     {
         Recoveries = [new RecoveryTime("kill", 2_000_000_000, 0.25, Disturbed: false)],
-        Causes = [new Cause("cleartext", "values stand in clear where they must be sealed", Leak, 1) { Time = 5_000_000_000, Known = "U-1", Explained = "1 of 9 rows", After = "rotate-storage", Expected = "no value reaches a disk in clear" }],
+        Causes =
+        [
+            new Cause("cleartext", "values stand in clear where they must be sealed", Leak, 1)
+            {
+                Time = 5_000_000_000,
+                Known = "U-1",
+                Explained = "1 of 9 rows",
+                After = "rotate-storage",
+                Expected = "no value reaches a disk in clear",
+            },
+        ],
     };
 
     private static ImmutableSortedDictionary<string, long> Counts(string name, long count) => ImmutableSortedDictionary<string, long>.Empty.Add(name, count);

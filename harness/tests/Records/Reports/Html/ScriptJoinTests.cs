@@ -40,6 +40,9 @@ internal class ScriptJoinTests
     {
         var page = PageTemplate.Read();
 
-        Assert.That(PageTemplate.Names(".js").Select(name => $"modules[\"{name}\"] = "), Is.Not.Empty.And.All.Matches<string>(line => line is not null && page.Contains(line, StringComparison.Ordinal)));
+        Assert.That(
+            PageTemplate.Names(".js").Select(name => $"modules[\"{name}\"] = "),
+            Is.Not.Empty.And.All.Matches<string>(
+                line => line is not null && page.Contains(line, StringComparison.Ordinal)));
     }
 }

@@ -11,7 +11,12 @@ internal class SilentHaltsTests
     [Test]
     public void A_silently_halted_node_stays_halted_until_its_next_start()
     {
-        RunEvent[] timeline = [PageTimeline.At(3, RunEventKind.NodeStart, "restart", "n3"), PageTimeline.At(6, RunEventKind.NodeStart, "restart", "n1"), PageTimeline.At(7, RunEventKind.NodeStart, "restart", "n3")];
+        RunEvent[] timeline =
+        [
+            PageTimeline.At(3, RunEventKind.NodeStart, "restart", "n3"),
+            PageTimeline.At(6, RunEventKind.NodeStart, "restart", "n1"),
+            PageTimeline.At(7, RunEventKind.NodeStart, "restart", "n3"),
+        ];
 
         Assert.That(SilentHalts.Of([.. timeline], [Halt]), Is.EqualTo(new[] { new NodeSpan("n3", NodeSpanState.Halted, 4, 7, "halted") }));
         Assert.That(SilentHalts.Of([.. timeline[..1]], [Halt]).Single().To, Is.Null);

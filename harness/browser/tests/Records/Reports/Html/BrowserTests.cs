@@ -99,7 +99,11 @@ internal sealed class BrowserTests : IDisposable
     {
         await OpenAsync(link);
 
-        Assert.That(await _page.EvaluateAsync<string>("[report.filter.key, report.view.from.toFixed(1), report.view.to === report.end ? 'whole' : report.view.to.toFixed(1), report.view.mode].join(' ')"), Is.EqualTo(shown));
+        Assert.That(
+            await _page.EvaluateAsync<string>(
+                "[report.filter.key, report.view.from.toFixed(1), report.view.to === report.end ? 'whole' : "
+                    + "report.view.to.toFixed(1), report.view.mode].join(' ')"),
+            Is.EqualTo(shown));
     }
 
     [Test]
@@ -132,7 +136,11 @@ internal sealed class BrowserTests : IDisposable
     {
         await OpenAsync("");
 
-        Assert.That(await _page.EvaluateAsync<string[]>("[...document.querySelectorAll('button, input, canvas')].filter(one => !one.textContent.trim() && !one.getAttribute('aria-label')).map(one => one.outerHTML)"), Is.Empty);
+        Assert.That(
+            await _page.EvaluateAsync<string[]>(
+                "[...document.querySelectorAll('button, input, canvas')].filter(one => !one.textContent.trim() && "
+                    + "!one.getAttribute('aria-label')).map(one => one.outerHTML)"),
+            Is.Empty);
     }
 
     [Test]

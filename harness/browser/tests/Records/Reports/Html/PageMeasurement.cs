@@ -52,7 +52,8 @@ internal sealed class PageMeasurement
 
         await TestContext.Progress.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture,
-            $"  report of {operations,9:N0} operations: {new FileInfo(folder.At("report.html")).Length / 1e6:0.0} MB, ready after {ready:0.00} s, {zoom:0} frames a second while zooming, {filter:0} while filtering"));
+            $"  report of {operations,9:N0} operations: {new FileInfo(folder.At("report.html")).Length / 1e6:0.0} MB, "
+                + $"ready after {ready:0.00} s, {zoom:0} frames a second while zooming, {filter:0} while filtering"));
         Assert.That(troubles, Is.Empty);
     }
 }
