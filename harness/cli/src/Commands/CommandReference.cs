@@ -14,8 +14,8 @@ internal static class CommandReference
     public static string Format(Command root)
     {
         var described = new Dictionary<string, string>(StringComparer.Ordinal);
-        var index = RootHelp.Groups.SelectMany(group => group.Commands.Select((command, place) =>
-            $"| {(place == 0 ? group.Title : "")} | {Link(command.Name)} | {command.Line} |"));
+        var index = RootHelp.Groups.Select(group =>
+            $"| {group.Title} | {string.Join(", ", group.Commands.Select(command => Link(command.Name)))} |");
         var sections = RootHelp.Groups.SelectMany(group => group.Commands)
             .Select(listed => root.Subcommands.Single(command => command.Name == listed.Name))
             .SelectMany(command => FormatCommand(command, command.Name, described));
@@ -32,8 +32,8 @@ internal static class CommandReference
             `--time-limit 60`. `make help` lists the targets. For exit codes, see [verdicts.md](verdicts.md#exit-codes).
             In elastickv's checkout, read `jepsen-store` for the default folder `store`.
 
-            | task | command | what it does |
-            |---|---|---|
+            | task | commands |
+            |---|---|
             {string.Join('\n', index)}
 
             {string.Join("\n\n", sections)}

@@ -88,7 +88,7 @@ internal static class CataloguePages
         if (fault.OnlyByName)
             yield return "Opt-in.";
         if (fault.Has(FaultTraits.DrawnLast))
-            yield return "In the nightly, not in the gate.";
+            yield return "Not in the gate.";
         if (fault.After is { } step)
             yield return $"Only after `{step}`.";
         else if (fault.NeedsEncryption)
@@ -115,13 +115,19 @@ internal static class CataloguePages
             "",
             scenario.Summary,
             "",
-            .. scenario.Expects.Select(expected => $"- Expects: {expected.Text} ({Code(expected.Checkers)})"),
+            .. ListExpectations(scenario),
             $"- {nodes}{workloads}Faults: {(settings.Faults.IsEmpty ? "none" : Code(settings.Faults))}."
                 + (scenario.NeedsEncryption ? "" : " Encryption optional."),
             .. scenario.Ids.IsEmpty ? [] : (string[])[$"- Can show: {string.Join(", ", scenario.Ids)}."],
         ];
         return string.Join('\n', lines);
     }
+
+    /// <summary>A summary that says what must happen has already stated a scenario's only expectation.</summary>
+    private static IEnumerable<string> ListExpectations(Scenario scenario) =>
+        scenario.Expects is [var only] && scenario.Summary.Contains(" must ", StringComparison.Ordinal)
+            ? [$"- Checkers: {Code(only.Checkers)}."]
+            : scenario.Expects.Select(expected => $"- Expects: {expected.Text} ({Code(expected.Checkers)})");
 
     private static string Code(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
 

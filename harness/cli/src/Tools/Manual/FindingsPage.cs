@@ -17,27 +17,31 @@ internal static class FindingsPage
     public static string Update(string page)
     {
         var sections = HarmOrder.GroupByRoot(KnownIssueFile.ShippedIssues)
-            .GroupBy(same => same.First().MainHarm, (harm, roots) => FormatSection(harm, roots.SelectMany(all => all)));
+            .GroupBy(same => same.First().MainHarm, FormatSection);
         return $"{page.Split(Marker)[0]}{Marker}\n\n{string.Join("\n\n", sections)}\n";
     }
 
-    private static string FormatSection(Harm harm, IEnumerable<KnownIssue> issues) => $"""
+    private static string FormatSection(Harm harm, IEnumerable<IEnumerable<KnownIssue>> roots) => $"""
         ## Harm: {HarmOrder.Describe(harm)}
 
-        | id | harm | takes | trigger | effect | look at | `repro` runs | seen |
+        | id | harm, if other | takes | trigger | effect | look at | `repro` runs | seen |
         |---|---|---|---|---|---|---|---|
-        {string.Join('\n', issues.Select(FormatRow))}
+        {string.Join('\n', roots.SelectMany(same => same.Select((issue, place) => FormatRow(issue, harm, place))))}
         """;
 
-    private static string FormatRow(KnownIssue issue)
+    /// <param name="harm">The harm of the section.</param>
+    /// <param name="place">The issue's position among those with its root.</param>
+    private static string FormatRow(KnownIssue issue, Harm harm, int place)
     {
+        var harms = HarmOrder.DescribeHarms(issue);
+        var root = place == 0 ? $"Root: {issue.Root}" : "Same root";
         string?[] cells =
         [
             $"{issue.Id} <a id=\"{issue.Link.Split('#')[^1]}\"></a>",
-            HarmOrder.DescribeHarms(issue),
+            harms == HarmOrder.Describe(harm) ? "" : harms,
             HarmOrder.Describe(issue.Needs),
             issue.Trigger,
-            issue.Root is null ? issue.Effect : $"{issue.Effect} Root: {issue.Root}.",
+            issue.Root is null ? issue.Effect : $"{issue.Effect} {root}.",
             string.Join(", ", issue.Source.Select(place => $"`{place.Split(' ')[0]}`"))
                 + (ConfirmedByPatch.Contains(issue.Id, StringComparer.Ordinal) ? " (confirmed)" : ""),
             issue switch
