@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
 /// <summary>Plans that avoid known issues or run without encryption, and what is known about them before a run.</summary>
-internal class AvoidancePlanTests
+internal sealed class AvoidancePlanTests
 {
     private static readonly PlanSettings Usual = PlanSample.Settings with
     {

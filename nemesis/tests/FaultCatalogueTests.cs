@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
-internal class FaultCatalogueTests : FaultFixture
+internal sealed class FaultCatalogueTests : FaultFixture
 {
     [Test]
     [Category("Slow")]

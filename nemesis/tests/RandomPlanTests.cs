@@ -11,7 +11,7 @@ using FsCheck.Fluent;
 namespace Elastickv.Jepsen.Nemesis.Tests;
 
 /// <summary>What the plans of a seed have in common, with as many kinds of faults as fit into a minute.</summary>
-internal class RandomPlanTests
+internal sealed class RandomPlanTests
 {
     private static readonly PlanSettings Settings = PlanSample.Settings with
     {

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 
-internal class TypedEventTests
+internal sealed class TypedEventTests
 {
     private static IEnumerable<TestCaseData> Released =>
     [

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-internal class AdminCheckerTests
+internal sealed class AdminCheckerTests
 {
     [TestCase("refused: FailedPrecondition: used", Verdict.Valid)]
     [TestCase("silent: no answer within 3 s", Verdict.Valid)]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-internal class CoverageCheckerTests
+internal sealed class CoverageCheckerTests
 {
     [Test]
     public void What_was_captured_and_done_is_counted()

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-internal class ErrorCodeCheckerTests
+internal sealed class ErrorCodeCheckerTests
 {
     [TestCase("ERR raft engine: envelope cutover in progress", Verdict.Valid)]
     [TestCase("NOTLEADER leader not found", Verdict.Valid)]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Runs;
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
 /// <summary>What the coverage checker makes of planned and witnessed faults.</summary>
-internal class FaultCoverageTests
+internal sealed class FaultCoverageTests
 {
     private static readonly PlannedFault Kill = new("f1", "kill");
     private static readonly PlannedFault Pause = new("f2", "pause");

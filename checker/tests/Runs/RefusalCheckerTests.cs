@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-internal class RefusalCheckerTests
+internal sealed class RefusalCheckerTests
 {
     [TestCase(StartReason.WipedSidecar)]
     [TestCase(StartReason.OlderSidecar)]

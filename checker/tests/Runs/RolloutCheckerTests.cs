@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
 
-internal class RolloutCheckerTests
+internal sealed class RolloutCheckerTests
 {
     [Test]
     public void A_rollout_of_which_every_step_was_done_is_valid()

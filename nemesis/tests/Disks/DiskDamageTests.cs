@@ -7,7 +7,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Disks;
 
-internal class DiskDamageTests
+internal sealed class DiskDamageTests
 {
     private const int Ciphertext = 11 + 4 + 12;
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Disks;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Disks;
 
-internal class TornRecordTests
+internal sealed class TornRecordTests
 {
     /// <summary>One record: entry 7 of term 2.</summary>
     private static readonly byte[] Log = Convert.FromHexString("1800000000000000080210DACDCBBE041A0E0800100218072206010101010101");

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-internal class AdminFaultTests : FaultFixture
+internal sealed class AdminFaultTests : FaultFixture
 {
     [Test]
     public async Task AdminTwice_sends_the_next_step_three_times()

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>Nodes without a KEK, which must neither be there when keys are made nor join afterwards.</summary>
-internal class CapabilityFaultTests : FaultFixture
+internal sealed class CapabilityFaultTests : FaultFixture
 {
     private static readonly GrpcException Refusal = new(GrpcStatus.FailedPrecondition, "not encryption capable");
 

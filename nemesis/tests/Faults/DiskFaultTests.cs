@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>What is wrong with a disk is no fault of the node: it may refuse and end, and is not blamed.</summary>
-internal class DiskFaultTests : FaultFixture
+internal sealed class DiskFaultTests : FaultFixture
 {
     private static readonly string[] Restored = ["kill", "capture", "restore", "start"];
 

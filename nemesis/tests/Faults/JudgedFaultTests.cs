@@ -12,7 +12,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>What a node or a leader must refuse: who does it all the same is found by the fault and the checker together, and who refuses is not blamed.</summary>
-internal class JudgedFaultTests : FaultFixture
+internal sealed class JudgedFaultTests : FaultFixture
 {
     private static readonly Fault[] Misstarts = [new WipeSidecar(), new RollbackSidecar(), new ForgedSidecar(), new WrongKek(), new DroppedFlags(), new NewKek { Alone = true }];
 

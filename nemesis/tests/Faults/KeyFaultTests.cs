@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>The life of keys after the rollout.</summary>
-internal class KeyFaultTests : FaultFixture
+internal sealed class KeyFaultTests : FaultFixture
 {
     [Test]
     public async Task A_node_restarts_with_both_KEKs_and_then_with_only_the_new_one()

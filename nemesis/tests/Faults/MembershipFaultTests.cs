@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-internal class MembershipFaultTests : FaultFixture
+internal sealed class MembershipFaultTests : FaultFixture
 {
     private static readonly string[] Rebuilt = ["kill", "capture", "wipe", "join from now on", "resync", "start"];
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-internal class ProcessFaultTests : FaultFixture
+internal sealed class ProcessFaultTests : FaultFixture
 {
     [Test]
     public async Task A_crash_loop_kills_the_configured_number_of_times()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-internal class SidecarFaultTests : FaultFixture
+internal sealed class SidecarFaultTests : FaultFixture
 {
     [Test]
     public async Task A_wiped_sidecar_is_gone_until_the_refusing_node_is_rebuilt()

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>Starts that must be refused.</summary>
 [Category("Slow")]
-internal class StartFaultTests : FaultFixture
+internal sealed class StartFaultTests : FaultFixture
 {
     private static IEnumerable<Fault> Ways() =>
     [

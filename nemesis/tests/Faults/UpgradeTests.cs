@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
-internal class UpgradeTests : FaultFixture
+internal sealed class UpgradeTests : FaultFixture
 {
     [Test]
     public async Task A_node_without_keys_runs_without_its_flags_and_then_with_them()

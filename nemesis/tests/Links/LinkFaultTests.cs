@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Links;
 
-internal class LinkFaultTests : FaultFixture
+internal sealed class LinkFaultTests : FaultFixture
 {
     [Test]
     public async Task A_partition_cuts_every_link_between_inside_and_outside_both_ways()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Nodes;
 
-internal class NodeFaultTests : FaultFixture
+internal sealed class NodeFaultTests : FaultFixture
 {
     [TestCase("kill", "kill", NodeState.Stopped)]
     [TestCase("restart", "stop", NodeState.Stopped)]

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// <summary>Each fault finds a server that does something wrongly, and a sound one goes through all of them.</summary>
 [Parallelizable(ParallelScope.Children)]
 [Category("Slow")]
-internal class BiteTests
+internal sealed class BiteTests
 {
     /// <summary>The first node keeps everything; the second forwards.</summary>
     private static readonly Dictionary<string, (Flaw Flaw, Fault Fault)> Bites = new (Flaw Flaw, string Node, Fault Fault)[]

@@ -3,7 +3,7 @@ using System.Reflection;
 namespace Elastickv.Jepsen.Nemesis.Tests.Witnesses;
 
 /// <summary>Forwards the calls of an interface to an object, except those that a test answers itself.</summary>
-internal class Intercepted : DispatchProxy
+internal sealed class Intercepted : DispatchProxy
 {
     private Func<MethodInfo, object?[], object?> _answer = null!;
 

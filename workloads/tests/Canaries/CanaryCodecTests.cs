@@ -4,7 +4,7 @@ using FsCheck.Fluent;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Canaries;
 
-internal class CanaryCodecTests
+internal sealed class CanaryCodecTests
 {
     [Test]
     [Category("Slow")]

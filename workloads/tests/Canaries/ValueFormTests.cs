@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 namespace Elastickv.Jepsen.Workloads.Tests.Canaries;
 
 [Category("Slow")]
-internal class ValueFormTests
+internal sealed class ValueFormTests
 {
     private static byte[] Canary
     {

@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Workloads.Tests.Aws;
 namespace Elastickv.Jepsen.Workloads.Tests.Dynamo;
 
 /// <summary>A library that repeats a write by itself makes a sound node look broken: here it may send each once.</summary>
-internal class DynamoTableTests
+internal sealed class DynamoTableTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
     private static readonly ImmutableArray<KeyValuePair<string, string>> One = [new("d1", "x")];

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-internal class HotKeysTests
+internal sealed class HotKeysTests
 {
     [Test]
     public void Few_keys_are_in_use_at_a_time_and_many_over_time()

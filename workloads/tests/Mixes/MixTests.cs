@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-internal class MixTests
+internal sealed class MixTests
 {
     [Test]
     public async Task Unsupported_workloads_are_skipped()

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
-internal class RivalTests
+internal sealed class RivalTests
 {
     [TestCase("redis-model")]
     [TestCase("dynamodb-model")]

@@ -38,7 +38,7 @@ using Elastickv.Jepsen.Workloads.Streams;
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
 [Category("Slow")]
-internal class WorkloadRehearsals
+internal sealed class WorkloadRehearsals
 {
     private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;
 

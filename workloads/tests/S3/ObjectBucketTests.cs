@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Workloads.Tests.Aws;
 namespace Elastickv.Jepsen.Workloads.Tests.S3;
 
 /// <summary>A library that repeats a write by itself makes a sound node look broken: here it may send each once.</summary>
-internal class ObjectBucketTests
+internal sealed class ObjectBucketTests
 {
     private const string Begun = "<InitiateMultipartUploadResult><UploadId>u</UploadId></InitiateMultipartUploadResult>";
 

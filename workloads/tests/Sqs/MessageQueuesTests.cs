@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Tests.Aws;
 namespace Elastickv.Jepsen.Workloads.Tests.Sqs;
 
 /// <summary>A library that repeats a write by itself makes a sound node look broken: here it may send each once.</summary>
-internal class MessageQueuesTests
+internal sealed class MessageQueuesTests
 {
     private const string Made = """{"QueueUrl":"http://localhost/0/m1.fifo"}""";
 

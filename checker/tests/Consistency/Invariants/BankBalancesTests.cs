@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 
-internal class BankBalancesTests
+internal sealed class BankBalancesTests
 {
     private readonly List<Operation> _history = [];
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.MessageQueues;
 
-internal class MessageQueueModelTests
+internal sealed class MessageQueueModelTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
-internal class SortedSetModelTests
+internal sealed class SortedSetModelTests
 {
     private const string Range = "\"5 9\"";
 

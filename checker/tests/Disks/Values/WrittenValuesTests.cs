@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Values;
 
-internal class WrittenValuesTests
+internal sealed class WrittenValuesTests
 {
     private static readonly byte[] Canary = [.. Enumerable.Repeat((byte)'c', 47)];
 

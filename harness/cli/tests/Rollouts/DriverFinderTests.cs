@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 
-internal class DriverFinderTests
+internal sealed class DriverFinderTests
 {
     [Test]
     public async Task A_node_binary_selects_the_process_driver() =>

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 
-internal class FaultNamesTests
+internal sealed class FaultNamesTests
 {
     private static readonly string[] Packets = ["packet-loss", "packet-duplication"];
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 
-internal class NodeCommitTests
+internal sealed class NodeCommitTests
 {
     private const string Commit = "0123456789abcdef0123456789abcdef01234567";
 

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Cli.Tests.Terminal;
 
-internal class ProgressLineTests
+internal sealed class ProgressLineTests
 {
     private static readonly RunSnapshot Before = new(TimeSpan.FromSeconds(10), RunStage.Running, "phase0", [], new OperationCounts(100, 5, 1));
 

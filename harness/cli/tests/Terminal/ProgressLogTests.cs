@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Cli.Tests.Terminal;
 
-internal class ProgressLogTests
+internal sealed class ProgressLogTests
 {
     [Test]
     public void A_line_is_printed_for_a_new_phase_a_new_kind_of_fault_and_after_a_long_silence()

@@ -196,16 +196,12 @@ internal sealed class DockerCluster : ICluster
                 .ToList();
             var toolboxes = parts.Select(part => part.Toolbox).ToList();
             var network = await DockerNetwork.CreateAsync(toolboxes, cancellationToken);
+            var noClock = await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken);
             return new DockerCluster(engine, labels, options, containers, disks, [.. parts.Select(part => new DockerNode(engine, part, options.RunDirectory, time))])
             {
                 Toolboxes = toolboxes,
                 Network = network,
-                Machine = network.Abilities with
-                {
-                    PowerObstacle = disks.UnsupportedReason,
-                    ClockObstacle =
-                        await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken),
-                },
+                Machine = network.Abilities with { PowerObstacle = disks.UnsupportedReason, ClockObstacle = noClock },
                 Kek = keks.First,
                 NextKek = keks.Next,
                 Abilities = FindAbilities(options, commandLine, previous?.CommandLine, defect.Variable, table),

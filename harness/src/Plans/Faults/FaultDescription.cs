@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;

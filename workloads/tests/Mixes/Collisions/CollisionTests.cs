@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Workloads.RedisModel;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes.Collisions;
 
-internal class CollisionTests
+internal sealed class CollisionTests
 {
     private const string Redis = "redis-model";
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
-internal class ExpiringValuesTests
+internal sealed class ExpiringValuesTests
 {
     private const long Second = 1_000_000_000;
 

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants.Lifetimes;
 
-internal class HeldMessagesTests
+internal sealed class HeldMessagesTests
 {
     private const long Millisecond = 1_000_000;
 

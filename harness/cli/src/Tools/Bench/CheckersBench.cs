@@ -57,9 +57,10 @@ internal sealed class CheckersBench(TextWriter output)
         var checkBytes = GC.GetTotalAllocatedBytes(precise: true) - allocated;
         var best = Enumerable.Range(0, Runs).Min(_ => Time(() => checker.Check(table, cancellationToken).Verdict).Time);
         GC.KeepAlive(table);
-        await LineAsync(
+        await output.WriteLineAsync(string.Create(
+            CultureInfo.InvariantCulture,
             $"{name,-46} {table.EventCount,9}  {VerdictName.Of(verdict),-7} {Seconds(first)} {Seconds(best)} "
-                + $"{historyBytes / Megabyte,6:0} MiB {checkBytes / Megabyte,6:0} MiB {limit,5} s");
+                + $"{historyBytes / Megabyte,6:0} MiB {checkBytes / Megabyte,6:0} MiB {limit,5} s"));
     }
 
     private async Task MeasureFilesAsync(int transactions, CancellationToken cancellationToken)
@@ -98,10 +99,11 @@ internal sealed class CheckersBench(TextWriter output)
             var bytes = new FileInfo(path).Length;
             var verdict = VerdictName.Of(judgement.Report.Result.Verdict);
             var rate = bytes / judgement.ParseTime.TotalSeconds / 1e6;
-            await LineAsync(
+            await output.WriteLineAsync(string.Create(
+                CultureInfo.InvariantCulture,
                 $"{$"{model}, {consistency ?? FormatNames.NameOf(format)}",-46} {judgement.Events,9}  {verdict,-7} "
                     + $"{Seconds(judgement.ParseTime)} {Seconds(judgement.CheckTime)} {bytes / 1e6,6:0} MB {rate,6:0} "
-                    + $"MB/s {PeakBytes() / Megabyte,9:0} MiB {wanted,12}");
+                    + $"MB/s {PeakBytes() / Megabyte,9:0} MiB {wanted,12}"));
         }
         finally
         {
@@ -150,7 +152,9 @@ internal sealed class CheckersBench(TextWriter output)
         if (verdict != otherVerdict)
             throw new InvalidOperationException(
                 $"{name}: the zone check gives {verdict}, but the search gives {otherVerdict}");
-        await LineAsync($"{name,-50} {fast.TotalMilliseconds,8:0.00} ms {slow.TotalMilliseconds,8:0.0} ms {slow / fast,7:0} x");
+        await output.WriteLineAsync(string.Create(
+            CultureInfo.InvariantCulture,
+            $"{name,-50} {fast.TotalMilliseconds,8:0.00} ms {slow.TotalMilliseconds,8:0.0} ms {slow / fast,7:0} x"));
     }
 
     private static (TimeSpan Time, Verdict Verdict) Time(Func<Verdict> check)
@@ -167,6 +171,4 @@ internal sealed class CheckersBench(TextWriter output)
     }
 
     private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds,7:0.000} s");
-
-    private Task LineAsync(FormattableString text) => output.WriteLineAsync(text.ToString(CultureInfo.InvariantCulture));
 }
