@@ -26,10 +26,6 @@ internal static class ShardLayout
             ',', starts.Select((range, at) => $"{range.Key}:{starts.ElementAtOrDefault(at + 1).Key}={range.Value}"));
     }
 
-    /// <summary>The group, counted from 1, of a Redis or RawKV key.</summary>
-    public static int GroupOf(string key, int groups) =>
-        Starts(groups).Last(range => string.CompareOrdinal(range.Key, key) <= 0).Value;
-
     /// <summary>Returns a key that belongs to the group and that no workload uses.</summary>
     public static string ProbeKey(int group) => $"~{group}";
 

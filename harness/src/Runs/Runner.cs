@@ -247,7 +247,7 @@ internal sealed class Runner
                 faults,
                 captures,
                 rollout,
-                new EventWatch(cluster, control, time),
+                new EventWatch(cluster, time),
                 time)
             {
                 Workarounds = _workarounds,

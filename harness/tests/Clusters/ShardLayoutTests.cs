@@ -1,3 +1,4 @@
+using System.Globalization;
 using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters;
@@ -21,8 +22,13 @@ internal sealed class ShardLayoutTests
     {
         var all = Enumerable.Range(1, groups).ToList();
 
-        Assert.That(all.Select(number => ShardLayout.GroupOf($"b{number}", groups)), Is.EquivalentTo(all));
-        Assert.That(all.Select(number => ShardLayout.GroupOf($"l{40 + number}", groups)), Is.EquivalentTo(all));
-        Assert.That(all.Select(group => ShardLayout.GroupOf(ShardLayout.ProbeKey(group), groups)), Is.EqualTo(all));
+        Assert.That(all.Select(number => GroupOf($"b{number}", groups)), Is.EquivalentTo(all));
+        Assert.That(all.Select(number => GroupOf($"l{40 + number}", groups)), Is.EquivalentTo(all));
+        Assert.That(all.Select(group => GroupOf(ShardLayout.ProbeKey(group), groups)), Is.EqualTo(all));
     }
+
+    private static int GroupOf(string key, int groups) => int.Parse(
+        ShardLayout.Ranges(groups).Split(',').Select(range => range.Split(':', '='))
+            .Last(range => string.CompareOrdinal(range[0], key) <= 0)[2],
+        CultureInfo.InvariantCulture);
 }

@@ -2,11 +2,11 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Runs node lifecycle tests on one build, one at a time.</summary>
+/// <summary>Runs lives on one build, one at a time.</summary>
 internal interface ILifeRunner : IAsyncDisposable
 {
     /// <summary>
-    /// Runs a lifecycle test and returns its last step's outcome. The nodes keep running, so that another step can
+    /// Runs a life and returns its last step's outcome. The nodes keep running, so that another step can
     /// follow.
     /// </summary>
     /// <exception cref="ClusterException">The cluster cannot be set up.</exception>

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>A cache of digests of the base build's lifecycle test outcomes from earlier comparisons.</summary>
+/// <summary>A cache of digests of the outcomes that lives had on the base build in earlier comparisons.</summary>
 internal interface IStoredOutcomes
 {
     bool Has(string life);

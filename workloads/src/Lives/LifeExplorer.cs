@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Chooses the next lifecycle tests to run: by priority tier, then shortest first.</summary>
+/// <summary>Chooses the next lives to run: by priority tier, then shortest first.</summary>
 /// <remarks>
 /// A step is taken only if it covers a new combination. In the step's first tier, that is a combination with the
 /// cluster, the phase and the fault. A later tier adds one feature of the state at a time, and the last tier all of
@@ -37,7 +37,7 @@ internal sealed class LifeExplorer(ulong seed)
     }
 
     /// <summary>
-    /// Returns the next batch of lifecycle tests, each extending the same earlier test by one step. Empty if none is
+    /// Returns the next batch of lives, each extending the same earlier life by one step. Empty if none is
     /// left up to priority <c>lastTier</c>.
     /// </summary>
     public List<Life> Take(int lastTier, object lane)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>A parallel worker that runs lifecycle tests on the baseline and candidate builds.</summary>
+/// <summary>A parallel worker that runs lives on the baseline and candidate builds.</summary>
 /// <param name="baseline">Null if there is no base.</param>
 /// <param name="stored">Digests of the base's earlier outcomes, which spare it the lives that match.</param>
 internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, IStoredOutcomes? stored = null)

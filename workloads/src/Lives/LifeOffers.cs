@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>
-/// Decides which steps may extend a lifecycle test, and which node states are equivalent for coverage.
+/// Decides which steps may extend a life, and which node states are equivalent for coverage.
 /// </summary>
 internal static class LifeOffers
 {
@@ -19,7 +19,7 @@ internal static class LifeOffers
     };
 
     /// <summary>
-    /// Lists the lifecycle tests formed by adding one step. Each comes with its priority tier and a label that
+    /// Lists the lives formed by adding one step. Each comes with its priority tier and a label that
     /// distinguishes it from similar tests.
     /// </summary>
     /// <param name="exit">The signature of the node's exit or refusal; null if it runs.</param>
@@ -34,7 +34,7 @@ internal static class LifeOffers
     };
 
     /// <summary>
-    /// Lists what a lifecycle test has done besides the rollout, such as rotations and snapshots. Lower-priority tests
+    /// Lists what a life has done besides the rollout, such as rotations and snapshots. Lower-priority lives
     /// retry steps in each of these states.
     /// </summary>
     public static string[] ListFeatures(Life life)
@@ -54,7 +54,7 @@ internal static class LifeOffers
     }
 
     /// <summary>
-    /// Checks whether a lifecycle test has top priority (tier 0). Such tests write in each rollout phase, then take at
+    /// Checks whether a life has top priority (tier 0). Such lives write in each rollout phase, then take at
     /// most two more steps. Steps that finish a procedure, like KEK rotation, are not counted.
     /// </summary>
     private static bool IsCore(Life next)

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Reports mistakes in the steps and expectations of a lifecycle test that a user wrote.</summary>
+/// <summary>Reports mistakes in the steps and expectations of a life that a user wrote.</summary>
 internal static class LifeSyntax
 {
     private const int MaxQuoted = 60;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Describes the node lifecycle tests that trigger a known issue. See docs/lives.md.</summary>
+/// <summary>Describes the lives that trigger a known issue. See docs/lives.md.</summary>
 /// <param name="Trigger">A regular expression matching those tests' steps.</param>
 internal sealed record IssueLives(string Trigger)
 {
@@ -17,7 +17,7 @@ internal sealed record IssueLives(string Trigger)
     /// </summary>
     public ImmutableArray<string> Signs { get; init; } = [];
 
-    /// <summary>The shortest lifecycle tests that show the bug, as comma-separated steps.</summary>
+    /// <summary>The shortest lives that show the bug, as comma-separated steps.</summary>
     public ImmutableArray<string> Shortest { get; init; } = [];
 
     public bool IsTriggeredBy(string life) => KnownIssue.Pattern(Trigger).IsMatch(life);

@@ -42,7 +42,7 @@ internal sealed class PlanExecutorTests : IDisposable
             new ClientGate(),
             new FaultEvidence(_events.Timeline),
             _time);
-        _watch = new EventWatch(_cluster, control, _time);
+        _watch = new EventWatch(_cluster, _time);
         _faults = new FaultDriver(scene, _events.Timeline);
         _captures = new CaptureDriver(_faults, _cluster, _events.Timeline, _time);
         _rollout = new RolloutDriver(control, calls, _events.Timeline, new PhaseLog(_events.Timeline), _time);

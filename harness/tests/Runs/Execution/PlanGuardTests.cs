@@ -427,7 +427,7 @@ internal sealed class PlanGuardTests
             { Overlap = _overlap, EveryPhase = _overlap, Avoid = rule is null ? [] : [new Avoidance { Faults = [rule] }] },
         };
         var rollout = new RolloutDriver(_control, calls, timeline, new PhaseLog(timeline), time) { Lifecycle = new LifecycleCalls(_cluster, _control) };
-        await new PlanExecutor(plan, faults, captures, rollout, new EventWatch(_cluster, _control, time), time)
+        await new PlanExecutor(plan, faults, captures, rollout, new EventWatch(_cluster, time), time)
             .RunAsync(Interruption.None, CancellationToken.None);
     }
 }

@@ -44,7 +44,7 @@ internal sealed record CampaignKind(string Name)
     public Func<CampaignOrder, TwinRequest, TwinRequest?> Answers { get; init; } = (_, _) => null;
 
     /// <summary>
-    /// Configures the node lifecycle tests used when no responses are compared with a base build; null skips them.
+    /// Configures the lives used when no responses are compared with a base build; null skips them.
     /// </summary>
     public Func<CampaignOrder, TwinRequest, TwinRequest?> Lives { get; init; } = (_, _) => null;
 

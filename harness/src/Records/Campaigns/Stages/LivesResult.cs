@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The result of a campaign's node lifecycle tests, stored as a differential test report.</summary>
+/// <summary>The result of a campaign's lives, stored as a differential test report.</summary>
 internal sealed record LivesResult(AnswersResult Stored) : IStageResult
 {
     public const string Name = "lives";
