@@ -45,7 +45,11 @@ internal sealed class GroupHost : IAsyncDisposable
         Engine = GroupEngine.Open(settings, node.Encryption, first?.Engine.Cipher);
         Consensus = node.Seams.Group(Engine.Group);
         MemberList.Save(options, members);
-        Rewrite = Engine.Rewrite is { } steps ? new RewriteJob(Engine.Group, steps, node.Log, node.Time) : null;
+        Rewrite = Engine.Rewrite is not { } steps ? null : new RewriteJob(Engine.Group, steps, node.Log, node.Time)
+        {
+            MayEncrypt = () =>
+                !node.Seams.RewriteAwaitsRegistration || (first ?? this).Engine.Cipher!.IsStorageWriterRegistered,
+        };
 
         var keys = new KeyGate(Engine.Cipher, (first ?? this).Consensus, node.Rpc);
         var leader = new ShardLeaderCalls(Consensus, node.Clock, keys);

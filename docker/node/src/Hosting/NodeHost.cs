@@ -35,12 +35,16 @@ public sealed class NodeHost : IAsyncDisposable
 
     private readonly List<GroupHost> _groups = [];
     private readonly RpcClient _rpc = new() { IsPeer = true };
+
+    /// <summary>Registrations have their own connection, so that a late reply holds up no client's write.</summary>
+    private readonly RpcClient _registrationRpc = new() { IsPeer = true };
+
+    private readonly List<EncryptionAdminService> _admins = [];
     private readonly Coordinator? _coordinator;
     private readonly RedisServer _redis;
     private readonly List<HttpEndpoint> _frontEnds = [];
     private readonly CommandExecutor _executor = new(RespLimits.Default, FrontEndCommands.All);
     private readonly WriterRegistrar? _registrar;
-    private readonly EncryptionAdminService _encryptionAdmin;
     private readonly HttpEndpoint? _metrics;
     private readonly StartupRotation? _startupRotation;
     private readonly Task _stopped;
@@ -63,13 +67,17 @@ public sealed class NodeHost : IAsyncDisposable
         _coordinator = _groups.Count > 1 ? CreateCoordinator(options, parts) : null;
 
         var view = new EncryptionView(options, Cipher, _groups);
-        _encryptionAdmin = new EncryptionAdminService(Consensus, view, new CapabilityProbe(_rpc, ProbeLimit), time, seams.Admin);
         foreach (var group in _groups)
-            MapAdminServices(group, view, time);
+        {
+            if (_admins is [] || !seams.PortsShareAdminLock)
+                _admins.Add(new(Consensus, view, new CapabilityProbe(_rpc, ProbeLimit), time, seams.Admin));
+            MapAdminServices(group, _admins[^1], view, time);
+        }
+
         if (options.RotatesOnStartup && seams.Start.RotatesIfAsked && Cipher is { } rotating)
         {
-            _startupRotation = new StartupRotation(rotating, Consensus, _encryptionAdmin.Rotation, log, time);
-            _encryptionAdmin.IsStartupRotationPending = () => _startupRotation.IsPending;
+            _startupRotation = new StartupRotation(rotating, Consensus, _admins[0].Rotation, log, time);
+            _admins[0].IsStartupRotationPending = () => _startupRotation.IsPending;
         }
 
         var local = CreateLocalGroups(options, parts);
@@ -194,9 +202,10 @@ public sealed class NodeHost : IAsyncDisposable
             await _registrar.DisposeAsync();
         foreach (var group in _groups)
             await group.DisposeAsync();
-        _encryptionAdmin.Dispose();
+        _admins.ForEach(admin => admin.Dispose());
         _executor.Dispose();
         _rpc.Dispose();
+        _registrationRpc.Dispose();
         _stop.Dispose();
     }
 
@@ -212,8 +221,9 @@ public sealed class NodeHost : IAsyncDisposable
 
     private WriterRegistrar? CreateRegistrar(NodeParts parts) => Cipher is not { } cipher
         ? null
-        : new WriterRegistrar(cipher, Consensus, _rpc, parts.Log)
+        : new WriterRegistrar(cipher, Consensus, _registrationRpc, parts.Log)
         {
+            Attempt = parts.Seams.Register,
             LogsAsUpstream = _groups[0].Options.Profile == NodeProfile.Upstream,
 
             // Not the wall clock, which may jump.
@@ -235,18 +245,18 @@ public sealed class NodeHost : IAsyncDisposable
     /// Maps the admin services on a group's port. RaftAdmin serves that group; EncryptionAdmin always serves the
     /// default group.
     /// </summary>
-    private void MapAdminServices(GroupHost group, EncryptionView view, TimeProvider time)
+    private void MapAdminServices(GroupHost group, EncryptionAdminService admin, EncryptionView view, TimeProvider time)
     {
-        var gate = _encryptionAdmin.Membership.ForGroup(group.Consensus);
+        var gate = admin.Membership.ForGroup(group.Consensus);
         gate.NewcomersChooseEpochs = group.Options.Tuning.SnapshotsMembershipChanges;
         if (group.Options.Profile == NodeProfile.Upstream)
         {
-            group.Endpoint.MapService(new UpstreamEncryptionCalls(_encryptionAdmin, Consensus, view));
+            group.Endpoint.MapService(new UpstreamEncryptionCalls(admin, Consensus, view));
             group.Endpoint.MapService(new UpstreamRaftCalls(group.Consensus, gate, time));
             return;
         }
 
-        group.Endpoint.MapService(new EncryptionAdminCalls(_encryptionAdmin));
+        group.Endpoint.MapService(new EncryptionAdminCalls(admin));
         group.Endpoint.MapService(
             new RaftAdminCalls(new RaftAdminService(group.Consensus), new MembershipMethods(group.Consensus, gate)));
     }

@@ -16,6 +16,7 @@ using Elastickv.Node.S3;
 using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
+using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rewrite;
 using Elastickv.Node.Storage.Rows;
@@ -51,6 +52,15 @@ internal sealed record NodeSeams
 
     /// <summary>Selects the writer registrations that the node attempts; by default, all missing ones.</summary>
     public RegistrationChoice Registrations { get; init; } = (cipher, _, _) => cipher.MissingRegistrations();
+
+    /// <summary>Makes one attempt to register, given the function that sends it.</summary>
+    public Func<Registration, Func<Task>, Task> Register { get; init; } = (_, send) => send();
+
+    /// <summary>Whether the rewrite, which bypasses Raft, waits until the node has registered its epoch.</summary>
+    public bool RewriteAwaitsRegistration { get; init; } = true;
+
+    /// <summary>Whether one lock orders the key changes that arrive through the ports of all groups.</summary>
+    public bool PortsShareAdminLock { get; init; } = true;
 
     /// <summary>How long the process lives on with closed ports after its engine has failed with an error.</summary>
     public Func<Exception, TimeSpan> ExitDelay { get; init; } = _ => TimeSpan.Zero;

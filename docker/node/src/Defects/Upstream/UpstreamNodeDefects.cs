@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Node.Defects.Upstream.Clients;
 using Elastickv.Node.Defects.Upstream.Crashes;
+using Elastickv.Node.Defects.Upstream.Fixed;
 using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Defects.Upstream.Leaders;
 using Elastickv.Node.Defects.Upstream.Restarts;
@@ -49,6 +50,16 @@ internal static class UpstreamNodeDefects
     /// </summary>
     public static ImmutableArray<Plantable> AtPoints { get; } =
         [new GuardBeforeStoreRecovery(), new StoreAheadOfLog(), new TemporaryStoreKept(), new EmptyLogNotFounded()];
+
+    /// <summary>Bugs that elastickv has fixed. Each shows only while an operation is held open.</summary>
+    public static ImmutableArray<Plantable> Past { get; } =
+    [
+        new RewritesUnregistered(),
+        new LockPerPort(),
+        new RegistryNotAsked(),
+        new StartupRotationFails(),
+        new RegistrationPassesBarrier(),
+    ];
 
     /// <summary>
     /// Bugs of elastickv that no scenario reproduces reliably. Each is named by its issue id, such as <c>U-67</c>.

@@ -33,6 +33,9 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>The registrations to attempt now.</summary>
     public Func<IEnumerable<Registration>> Due { get; init; } = cipher.MissingRegistrations;
 
+    /// <summary>Makes one attempt, given the function that sends it.</summary>
+    public Func<Registration, Func<Task>, Task> Attempt { get; init; } = (_, send) => send();
+
     public bool LogsAsUpstream { get; init; }
 
     public void Start() =>
@@ -141,7 +144,7 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
         if (status.IsLeader)
             await ProposeAsync(registration);
         else if (status.LeaderAddress is { } leader)
-            await AskAsync(leader, registration);
+            await Attempt(registration, () => AskAsync(leader, registration));
         else
             throw Proposer.NotLeader("leader not found", mayHaveHappened: false);
         log.Write(LogsAsUpstream
