@@ -38,6 +38,9 @@ internal sealed record NodeTuning
     /// <summary>How many Raft groups each node runs.</summary>
     public int Groups { get; init; } = 1;
 
+    /// <summary>Whether the processes of a scripted test reach each other through proxies.</summary>
+    internal bool NeedsLinks { get; init; }
+
     /// <summary>The nodes' <c>--kekUri</c>; null for a KEK file.</summary>
     public string? KekUri { get; init; }
 

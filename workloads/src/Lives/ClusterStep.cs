@@ -63,10 +63,10 @@ internal abstract record ClusterStep
     /// <param name="During">The calls that it gets while it is held in its startup rotation.</param>
     public sealed record Lead(ImmutableArray<KeyCall> During) : ClusterStep;
 
-    /// <summary>Starts the follower anew with an empty disk.</summary>
+    /// <summary>Removes the follower, starts it anew with an empty disk, and adds it.</summary>
     /// <param name="Id">Its new id; null for its first one.</param>
-    /// <param name="ChangesMembers">Whether the leader is told, by removing the old member and adding the new.</param>
-    public sealed record Join(string? Id, bool ChangesMembers = true) : ClusterStep;
+    /// <param name="IsMisnamed">Whether it is added under its first id all the same.</param>
+    public sealed record Join(string? Id, bool IsMisnamed = false) : ClusterStep;
 
     public sealed record Snapshot : ClusterStep;
 
@@ -81,13 +81,34 @@ internal abstract record ClusterStep
     /// <summary>Sends a second call while the first waits for the paused follower.</summary>
     public sealed record Overlap(KeyCall First, KeyCall Second, bool Cancels) : ClusterStep;
 
+    /// <summary>Holds an operation open, takes another step meanwhile, and releases it.</summary>
+    /// <param name="Operation">A <see cref="KeyCall"/> or a <see cref="RestartFollower"/>.</param>
+    public sealed record Window(Hold Hold, ClusterStep Operation, ClusterStep Intruder) : ClusterStep
+    {
+        /// <summary>Whether the operation's deadline passes before the intruder comes.</summary>
+        public bool Expires { get; init; }
+
+        /// <summary>Whether the leader has yet to register under a new storage key when the operation begins.</summary>
+        public bool IsUnregistered { get; init; }
+    }
+
+    /// <summary>Kills the follower, and starts it on its own files while the other voters run.</summary>
+    /// <param name="Rotates">Whether it gets <c>--encryption-rotate-on-startup</c>, and then the leadership.</param>
+    public sealed record RestartFollower(bool Rotates = false) : ClusterStep;
+
+    /// <summary>Intrudes on a window by killing the leader and starting it again.</summary>
+    public sealed record KillLeader : ClusterStep;
+
+    /// <summary>Intrudes on a window with all the requests that cannot disturb each other.</summary>
+    public sealed record Clients : ClusterStep;
+
     /// <summary>Takes a start or a call, and interferes with the subject's sidecar meanwhile.</summary>
     public abstract record Hindered(ClusterStep Inner) : ClusterStep;
 
     /// <summary>Takes a step while the disk of the sidecar is full.</summary>
     public sealed record NoSpace(ClusterStep Inner) : Hindered(Inner);
 
-    /// <summary>Takes a step, and interferes with the node's <c>Count</c>th read of its sidecar meanwhile.</summary>
+    /// <summary>Takes a step, and interferes with one of the node's reads of its sidecar meanwhile.</summary>
     /// <param name="Second">A call that is sent while that read is held.</param>
-    public sealed record TrapRead(int Count, ReadTrap Trap, ClusterStep Inner, KeyCall? Second) : Hindered(Inner);
+    public sealed record TrapRead(ReadAim Aim, ReadTrap Trap, ClusterStep Inner, KeyCall? Second) : Hindered(Inner);
 }

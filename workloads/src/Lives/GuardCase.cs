@@ -5,6 +5,9 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <param name="Phase">The start of <c>Life</c> that it shares with other cases.</param>
 internal sealed record GuardCase(string Family, string Text, Life Phase, Life Life)
 {
-    /// <summary>Whether it counts a build's reads of its sidecar, which a harmless change can renumber.</summary>
-    public bool IsNightly => Family == "reads";
+    /// <summary>
+    /// Whether a pull request leaves it out: it counts a build's reads of its sidecar, which a harmless change can
+    /// renumber, or it is one of the many further windows.
+    /// </summary>
+    public bool IsNightly => Family is "reads" or "crossed";
 }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal static class GuardSteps
 {
     private const uint NewKey = 9;
-    private const int MaxWriters = 10_000, MaxSize = 65_536, MaxReads = 50;
+    private const int MaxWriters = 10_000, MaxSize = 65_536;
 
     /// <summary>The words after <c>start</c>.</summary>
     private static readonly Dictionary<string, StartOption> Options = new(StringComparer.Ordinal)
@@ -41,16 +41,18 @@ internal static class GuardSteps
                 TriggerName = "undo, write",
             }
             : null,
+        [Life.Voters] => CreateVoters(name, "two voters"),
+        [Life.VoterGroups] => CreateVoters(name, "two voters with two Raft groups"),
+        [Life.ThreeVoters] => CreateVoters(name, "three voters"),
+        ["restart-follower"] =>
+            Create(name, "kill and restart the follower", new RestartFollower()) with { NeedsPair = true },
+        ["hold", ..] and var words => WindowSteps.Parse(words),
         ["fill"] => Create(name, "write a hash with 2,000 fields", new Fill()),
-        ["misname"] => Create(name, "start a new node, n3, at the follower's address", new Join("n3", false), true)
+        ["misname"] => Create(name, "replace the follower by a node n3 that is added as n2", new Join("n3", true), true)
             with
         { NeedsPair = true },
-        ["call", .. var words] when ParseCall(words) is { } call => Create(
-            name,
-            Describe(call.Verb) + (words is [_] ? "" : $", with {string.Join(", ", words[1..])}"),
-            call,
-            IsMistake(call)) with
-        { TriggerName = string.Join(' ', words) },
+        ["call", .. var words] when ParseCall(words) is { } call =>
+            Create(name, Describe(call, words), call, IsMistake(call)) with { TriggerName = string.Join(' ', words) },
         ["lead", "send", .. var verbs] when verbs is not [] && verbs.All(verb => ParseVerb(verb) is not null) => Create(
             name,
             $"make the follower the leader, hold its startup rotation, and meanwhile call {string.Join(", ", verbs)}",
@@ -63,7 +65,7 @@ internal static class GuardSteps
                 Writes = inner.Writes,
                 TriggerName = $"sidecar full, {inner.TriggerName}",
             },
-        ["read", var count, var trap, .. var words] => ParseRead(name, count, trap, words),
+        ["read", var which, var trap, .. var words] => ParseRead(name, which, trap, words),
         var words => ParseDamage(words) is var (meaning, edit) && edit is not null
             ? Create(name, meaning, new Damage(edit), isFault: words is not ["kek", "edges" or "link", ..])
             : null,
@@ -85,12 +87,28 @@ internal static class GuardSteps
         _ => "call GetSidecarState",
     };
 
+    /// <param name="words">The words from which the call was parsed.</param>
+    public static string Describe(KeyCall call, string[] words) =>
+        Describe(call.Verb) + (words is [_] ? "" : $", with {string.Join(", ", words[1..])}");
+
+    /// <summary>Parses a verb and its arguments. Returns null if they are no call.</summary>
+    public static KeyCall? ParseCall(string[] words)
+    {
+        if (words is [] || ParseVerb(words[0]) is not { } verb)
+            return null;
+        var usual = new KeyCall(verb) { Key = verb is KeyVerb.RotateStorage or KeyVerb.RotateRaft ? NewKey : null };
+        var call =
+            words.Skip(1).Aggregate((KeyCall?)usual, (done, word) => done is null ? null : AddOption(done, word));
+        return call is null ? null : call with { Dek = call.Dek ?? call.Key ?? 1, RaftDek = call.RaftDek ?? 2 };
+    }
+
     private static (string Meaning, DiskEdit? Edit) ParseDamage(string[] words) => words switch
     {
         ["kek", .. var how] => ($"replace the KEK file: {string.Join(' ', how)}", FileEdits.ParseKek(how)),
         ["sidecar", var how] => ($"damage the sidecar: {how}", FileEdits.ParseSidecar(how)),
         ["set", var path, var value] => ($"set {path} to {value} in the sidecar", FileEdits.ParseField(path, value)),
-        ["spoil", var part, var how] => ($"damage the node's {part}: {how}", FileEdits.ParseSpoil(part, how)),
+        ["spoil", var part, var how] => ($"damage the node's {part}: {how}",
+            FileEdits.ParseSpoil(part, how) ?? BitFlips.Parse(part, how)),
         ["entry", var verb, .. var how] when ParseVerb(verb) is { } found =>
             ($"append an entry for {verb} to the log: {string.Join(' ', how)}", PlantedData.ParseEntry(found, how)),
         ["registry", var purpose, var node, var how] =>
@@ -100,38 +118,28 @@ internal static class GuardSteps
         _ => ("", null),
     };
 
-    /// <summary>Parses <c>read N torn|rotated|held STEP [send CALL]</c>.</summary>
-    private static LifeStep? ParseRead(string name, string number, string how, string[] words)
+    /// <summary>Parses <c>read N|check|apply torn|rotated|held STEP [send CALL]</c>.</summary>
+    private static LifeStep? ParseRead(string name, string which, string how, string[] words)
     {
         var (first, second) = words is [.. var before, "send", var verb] ? (before, ParseCall([verb])) : (words, null);
         ReadTrap? trap =
             how switch { "torn" => ReadTrap.Torn, "rotated" => ReadTrap.Rotated, "held" => ReadTrap.Held, _ => null };
-        if (!int.TryParse(number, out var count) || count is < 1 or > MaxReads || trap is null
+        if (ReadAim.Parse(which) is not { } aim || trap is null
             || first is not ["call" or "start", ..] || (second is null && first.Length < words.Length)
             || Parse(string.Join(' ', first)) is not { } inner
-            || (trap == ReadTrap.Held ? inner.IsStart : second is not null))
+            || (trap == ReadTrap.Held ? inner.IsStart : second is not null || which is "check" or "apply"))
             return null;
-        var meaning = $"{inner.Meaning}, while read {count} of the sidecar is {how}"
+        var meaning = $"{inner.Meaning}, while {aim} of the sidecar is {how}"
             + (second is null ? "" : $"; meanwhile, {Describe(second.Verb)}");
-        return Create(name, meaning, new TrapRead(count, trap.Value, inner.Action, second), isFault: true) with
+        return Create(name, meaning, new TrapRead(aim, trap.Value, inner.Action, second), isFault: true) with
         {
             Writes = inner.Writes,
-            TriggerName = $"read {number} {how}, {inner.TriggerName}",
+            TriggerName = $"read {which} {how}, {inner.TriggerName}",
         };
     }
 
     private static KeyVerb? ParseVerb(string word) =>
         Enum.GetValues<KeyVerb>().Cast<KeyVerb?>().FirstOrDefault(verb => KeyCall.Spell(verb!.Value) == word);
-
-    private static KeyCall? ParseCall(string[] words)
-    {
-        if (words is [] || ParseVerb(words[0]) is not { } verb)
-            return null;
-        var usual = new KeyCall(verb) { Key = verb is KeyVerb.RotateStorage or KeyVerb.RotateRaft ? NewKey : null };
-        var call =
-            words.Skip(1).Aggregate((KeyCall?)usual, (done, word) => done is null ? null : AddOption(done, word));
-        return call is null ? null : call with { Dek = call.Dek ?? call.Key ?? 1, RaftDek = call.RaftDek ?? 2 };
-    }
 
     private static KeyCall? AddOption(KeyCall call, string word) => word.Split('=') switch
     {
@@ -169,6 +177,9 @@ internal static class GuardSteps
         TriggerName =
             string.Join(' ', ["restart", .. words.Select(word => Options[word].TriggerName ?? word)]) + ", write",
     };
+
+    private static LifeStep CreateVoters(string name, string nodes) => new(
+        name, $"start {nodes}; n1 leads, and each step ends with two writes", new Restart(new()), _ => null);
 
     private static LifeStep Create(string name, string meaning, ClusterStep action, bool isFault = false) =>
         new(name, meaning, action, _ => null) { IsFault = isFault, ComparesLeftovers = true };

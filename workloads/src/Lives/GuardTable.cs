@@ -10,7 +10,8 @@ internal static class GuardTable
     private static readonly Lazy<ImmutableArray<GuardCase>> Parsed = new(Read);
 
     /// <summary>
-    /// The cases, with the first of every row before any second, so that a short run meets every row.
+    /// The cases, with the first of every row before any second, so that a short run meets every row. A case that
+    /// two rows have belongs to the first.
     /// </summary>
     public static ImmutableArray<GuardCase> Cases => Parsed.Value;
 
@@ -23,17 +24,26 @@ internal static class GuardTable
     /// </summary>
     public static Life ParsePhase(string letters) => Life.Parse(string.Join(", ", (IEnumerable<string>)
     [
-        letters[0] switch { 'G' => Life.Groups, 'P' => Life.Pair, _ => Life.Lone },
+        letters[0] switch
+        {
+            'G' => Life.Groups,
+            'P' => Life.Pair,
+            'V' => Life.Voters,
+            'W' => Life.VoterGroups,
+            'T' => Life.ThreeVoters,
+            _ => Life.Lone,
+        },
         .. letters.Select(letter => letter switch
         {
             'B' => "bootstrap",
             'S' => "enable-storage",
             'R' => "enable-raft",
             'C' => "snapshot",
+            'E' => "restart-follower",
             'K' => "rotate-storage, rotate-raft",
             _ => null,
         }).OfType<string>(),
-        .. letters[0] == 'P' ? [] : (string[])["write"],
+        .. letters[0] is 'P' or 'V' or 'W' or 'T' ? [] : (string[])["write"],
     ]));
 
     private static IEnumerable<string> ReadRows()
@@ -45,8 +55,9 @@ internal static class GuardTable
 
     private static ImmutableArray<GuardCase> Read() =>
     [
-        .. ReadRows().SelectMany(row => Braces.Expand(row).Index()).OrderBy(one => one.Index)
-            .Select(one => Create(one.Item.Split(' ', StringSplitOptions.RemoveEmptyEntries))),
+        .. ReadRows().SelectMany(row => Braces.Expand(row).Index())
+            .Select(one => (one.Index, Case: Create(one.Item.Split(' ', StringSplitOptions.RemoveEmptyEntries))))
+            .DistinctBy(one => one.Case.Text, StringComparer.Ordinal).OrderBy(one => one.Index).Select(one => one.Case),
     ];
 
     private static GuardCase Create(string[] words)

@@ -10,12 +10,14 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class Life
 {
     public const string Lone = "lone", Groups = "groups", Pair = "pair";
+    public const string Voters = "voters", VoterGroups = "voter-groups", ThreeVoters = "three-voters";
 
     private Life(Life? parent, LifeStep step, int? from)
     {
         (Parent, Step, From) = (parent, step, from);
         (World, Depth) = (parent?.World ?? step.Name, (parent?.Depth ?? -1) + 1);
-        Size = parent?.Size ?? step.Action as ClusterStep.Found ?? new(World == Pair ? 2 : 1, World == Groups ? 2 : 1);
+        Size = parent?.Size ?? step.Action as ClusterStep.Found ?? new(
+            World switch { Lone or Groups => 1, ThreeVoters => 3, _ => 2 }, World is Groups or VoterGroups ? 2 : 1);
         Fault = step.IsFault ? this : parent?.Fault;
         IsDamaged = (step.IsFault && !step.IsHarmless) || (parent?.IsDamaged == true && !IsRepair());
         IsStopped = step.Action is ClusterStep.Stop || (parent?.IsStopped == true && !step.IsStart);
@@ -29,7 +31,11 @@ internal sealed class Life
         };
     }
 
+    /// <summary>The first steps of the lives that are generated.</summary>
     public static ImmutableArray<string> Worlds { get; } = [Lone, Pair, Groups];
+
+    /// <summary>Every first step. Only guard cases and files begin with voters.</summary>
+    public static ImmutableArray<string> AllWorlds { get; } = [.. Worlds, Voters, VoterGroups, ThreeVoters];
 
     /// <summary>This step sequence without its last step; null if it has only the initial start.</summary>
     public Life? Parent { get; }
@@ -39,7 +45,7 @@ internal sealed class Life
     /// <summary>The number of the earlier step whose files the last step restores; null if it restores none.</summary>
     public int? From { get; }
 
-    /// <summary>The cluster topology (<c>lone</c>, <c>pair</c> or <c>groups</c>), which also names step 0.</summary>
+    /// <summary>The cluster topology, such as <c>lone</c> or <c>pair</c>, which also names step 0.</summary>
     public string World { get; }
 
     public int Depth { get; }
@@ -62,6 +68,9 @@ internal sealed class Life
     /// <summary>Whether the subject has a leader.</summary>
     public bool IsPair => Size.Nodes > 1;
 
+    /// <summary>Whether the nodes are voters that reach each other through proxies.</summary>
+    public bool HasVoters => World is Voters or VoterGroups or ThreeVoters;
+
     public string LastStep => From is null ? Step.Name : $"{Step.Name} @{From}";
 
     /// <summary>This sequence's steps up to and including the node's latest start.</summary>
@@ -81,10 +90,10 @@ internal sealed class Life
     public static Life Parse(string text)
     {
         var steps = text.Split(',', StringSplitOptions.TrimEntries);
-        return Worlds.Contains(steps[0])
+        return AllWorlds.Contains(steps[0])
             ? steps.Skip(1).Aggregate(new Life(null, LifeSteps.Find(steps[0]), null), (life, step) => life.Then(step))
             : throw new FormatException(
-                $"a life cannot begin with {LifeSyntax.Quote(steps[0])}: use {string.Join(", ", Worlds)}");
+                $"a life cannot begin with {LifeSyntax.Quote(steps[0])}: use {string.Join(", ", AllWorlds)}");
     }
 
     /// <summary>Begins a life on a cluster of voters, as the <c>START</c> of an admin table does.</summary>
@@ -105,10 +114,16 @@ internal sealed class Life
             : null;
         var remedy = step switch
         {
-            _ when Worlds.Contains(step.Name) => "begin another life with it",
+            _ when AllWorlds.Contains(step.Name) => "begin another life with it",
             { Verb: "old" } when !(from >= 0 && from <= Depth) => $"name an earlier step, from @0 to @{Depth}",
             { Verb: not "old" } when parts.Length > 1 => "leave out the @",
-            { NeedsPair: true } when !IsPair => $"begin the life with {Pair}",
+            { Action: ClusterStep.Window or ClusterStep.RestartFollower } when !HasVoters =>
+                $"begin the life with {Voters}",
+            { NeedsPair: true, Action: not (ClusterStep.Window or ClusterStep.RestartFollower) }
+                when !IsPair || HasVoters => $"begin the life with {Pair}",
+            { Action: ClusterStep.Window { Operation: KeyCall { Group: > 1 } } }
+                or { Action: ClusterStep.Window { Intruder: KeyCall { Group: > 1 } } } when Size.Groups == 1 =>
+                $"begin the life with {VoterGroups}",
             { Start.Repairs: true } when Fault is null => "put it after a step that deletes or replaces files",
             { Action: ClusterStep.Damage { Edit.Path: null } } when !IsStopped => "put it after the step stop",
             { Action: not (ClusterStep.Damage or ClusterStep.Stop), IsStart: false } when IsStopped =>

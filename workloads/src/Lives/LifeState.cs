@@ -33,6 +33,12 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
 
     public bool HasEditedRows { get; init; }
 
+    /// <summary>What did not happen in the first step that missed its aim; null if none did.</summary>
+    public string? Missed { get; init; }
+
+    /// <summary>The acknowledged writes that overlapped a key change.</summary>
+    public ImmutableArray<ClientWrite> ClientWrites { get; init; } = [];
+
     /// <summary>What an edit needed and the build or the driver lacks; null if every edit could be made.</summary>
     public string? Lacks { get; init; }
 

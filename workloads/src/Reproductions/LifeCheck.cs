@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Reproductions;
 
 /// <summary>
 /// Keeps a file's life from passing without having tested its subject: after a violation that neither the file nor an
-/// open bug names, a step that the build lacks, or a valid call that was refused.
+/// open bug names, a step that the build lacks or that missed its aim, or a valid call that was refused.
 /// </summary>
 /// <remarks>A later row may forbid that violation and must then fail for it, so the doubt waits for the end.</remarks>
 internal sealed class LifeCheck(IReadOnlyList<KnownIssue> open)
@@ -32,6 +32,8 @@ internal sealed class LifeCheck(IReadOnlyList<KnownIssue> open)
             .Where(violation => LifeBugs.Find(open, life, violation) is null).MinBy(LifeViolations.Rank);
         if (other is not null)
             Doubt ??= $"after step {life.Depth}, {LifeViolations.Describe(other)}";
+        if (!fields.Contains(LifeOutcome.Missed) && outcome[LifeOutcome.Missed].FirstOrDefault() is { } missed)
+            Doubt ??= $"step {life.Depth}, {life.Step.Name}, missed its aim: {missed}";
         if ((outcome.IsUnsupported || (outcome.IsRefused && !life.IsDamaged)) && !fields.Contains(LifeOutcome.Answer))
         {
             Doubt ??= $"step {life.Depth}, {life.Step.Name}, was not carried out: " + (outcome.IsUnsupported

@@ -96,7 +96,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         _refused.Clear();
     }
 
-    private static IPEndPoint FindPort(INode node, string protocol) => protocol switch
+    public static IPEndPoint FindPort(INode node, string protocol) => protocol switch
     {
         RequestTable.Redis => node.Redis,
         RequestTable.Dynamo => node.Dynamo,

@@ -43,7 +43,12 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
 
         if (step.State.HasEditedRows && step.CanServe)
             await new LifeClient(step).ReadEditedRowsAsync();
-        foreach (var node in step.Nodes.Where(node => node.IsRunning || node.HasFailed))
+        _outcome.Add(LifeOutcome.Missed, step.State.Missed is { } missed ? [missed] : []);
+        if (step.Life.HasVoters)
+            await new Voters(step).AuditAsync();
+        foreach (var node in step.Life.HasVoters && step.Nodes.FirstOrDefault(node => node.HasFailed) is { } first
+            ? [first]
+            : step.Nodes.Where(node => node.IsRunning || node.HasFailed))
             _outcome.Add(node == subject ? LifeOutcome.Status : LifeOutcome.Peer, DescribeStatus(node));
         _outcome.Errors = [.. step.Nodes.Select(node => node.Exit).OfType<NodeExit>().Select(ExitWatcher.ReadError)];
         _outcome.Nodes = [.. step.Nodes.Zip(step.State.Images, DescribeNode)];
@@ -210,7 +215,10 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         foreach (var (_, seal, plain) in disk.Rows)
         {
             var written = FindValue(plain);
-            _outcome.Add(LifeOutcome.Rows, $"{written?.Key ?? "another row"}: {seal}");
+
+            // Writes that overlap a key change add rows on either side of it.
+            if (written is not null || !step.Life.HasVoters)
+                _outcome.Add(LifeOutcome.Rows, $"{written?.Key ?? "another row"}: {seal}");
             _outcome.HasDecryptedValue |= written is not null && seal != DecodedDisk.Clear;
             if (isRewritten && written is not null && seal == DecodedDisk.Clear)
             {

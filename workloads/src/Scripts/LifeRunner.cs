@@ -154,6 +154,8 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
             return null;
         }
 
+        if (life.HasVoters)
+            await new Voters(step).LeadAsync(step.Nodes[0]);
         if (!(action is ClusterStep.Idle && life.Step.Writes))
             await step.SettleAsync(awaitsRegistration: !life.LeavesRegistrationOpen);
 
@@ -167,6 +169,8 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         // After damage, a failed write may be the first sign of a halt that a timer brings.
         if (isRested || (life.Step.ComparesLeftovers && step.Outcome[LifeOutcome.Writes].Count > 0))
             await step.RunOutTimersAsync(StepContext.TimerPeriod * (isRested ? 2 : 1));
+        if (life.HasVoters)
+            await new Voters(step).AwaitFirstFailureAsync();
         await step.EndFailedAsync();
         step.Nodes.ToList().ForEach(node => node.IsDown = !node.IsRunning);
         return await CopyAsync(step, step.Stop);
@@ -206,11 +210,11 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         if (_origins.TryGetValue(life.World, out var known))
             return known;
         await StopAsync(stop);
-        var ((nodes, groups), isOfTable) = (life.Size, !Life.Worlds.Contains(life.World));
+        var ((nodes, groups), isOfTable) = (life.Size, !Life.AllWorlds.Contains(life.World));
         var tuning =
             isOfTable ? Tuning : Tuning with { SnapshotCount = StepInterpreter.SnapshotCount, CatchUpEntries = 1 };
         var folder = isOfTable ? Folder : Path.Combine(Folder, life.World);
-        var cluster = await create(nodes, tuning with { Groups = groups }, folder, stop);
+        var cluster = await create(nodes, tuning with { Groups = groups, NeedsLinks = life.HasVoters }, folder, stop);
         _clusters.Add(cluster);
         var (scripted, empty) =
             (new ScriptedCluster(cluster), cluster.Nodes.Select(node => new DiskImage(node.Id, life.World, [])));

@@ -41,6 +41,12 @@ internal sealed class NodeStarts(StepContext step)
         step.State = state with { Flags = flags };
         var precedesLeader = step.Life.IsPair && !start.IsAlone;
         var image = step.StartedFrom = state.Subject with { Files = state.Subject.Files.AddRange(state.KekFiles) };
+        if (step.Life.HasVoters)
+        {
+            await new Voters(step).StartAsync(flags);
+            return;
+        }
+
         await step.Subject.StartAsync(image, flags, precedesLeader, step.Stop, restored);
         if (precedesLeader && step.Subject.IsRunning)
         {
@@ -52,23 +58,22 @@ internal sealed class NodeStarts(StepContext step)
             await AwaitRotationAsync();
     }
 
-    /// <summary>Starts the follower with an empty disk, and usually removes it and adds it again.</summary>
+    /// <summary>Removes the follower, starts it with an empty disk, and adds it again.</summary>
     public async Task JoinAsync(ClusterStep.Join join)
     {
         var (node, raft) = (step.Subject, step.Leader.Raft);
         await node.ResetAsync(step.Stop);
-        if (join.ChangesMembers)
-            await raft.RemoveServerAsync(node.Id, step.Timeout, step.Stop);
+        await raft.RemoveServerAsync(node.Id, step.Timeout, step.Stop);
         await step.SettleAsync(awaitsRegistration: false);
         var id = join.Id is null ? null : KeyCall.ResolveNode(join.Id);
         step.State = step.State with { Flags = step.Table.Usual with { Joins = true, Id = id } };
         await node.StartAsync(
             step.State.Subject with { Files = [] }, step.State.Flags, precedesLeader: false, step.Stop);
-        if (!(node.IsMember = join.ChangesMembers))
-            return;
+        node.IsMember = !join.IsMisnamed;
         try
         {
-            await raft.AddLearnerAsync(node.Id, node.Addresses.Raft, step.Timeout, step.Stop);
+            var name = join.IsMisnamed ? node.Node.Id : node.Id;
+            await raft.AddLearnerAsync(name, node.Addresses.Raft, step.Timeout, step.Stop);
         }
         catch (GrpcException)
         {
@@ -98,7 +103,7 @@ internal sealed class NodeStarts(StepContext step)
     public async Task AwaitRotationAsync()
     {
         if (step.State.Flags is not { RotatesOnStartup: true, Without: [] }
-            || (step.Life.LastStart.Stage is "" && Life.Worlds.Contains(step.Life.World))
+            || (step.Life.LastStart.Stage is "" && Life.AllWorlds.Contains(step.Life.World))
             || DecodedDisk.ReadSidecar(step.State.Subject) is not { ActiveStorage: > 0 } old)
             return;
         await step.WaitAsync(async () => await step.Subject.ReadSidecarAsync(step.Stop) is { } now

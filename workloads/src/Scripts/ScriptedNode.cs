@@ -70,8 +70,13 @@ internal sealed class ScriptedNode(INode node)
     /// Whether to wait only briefly, since it may need its leader to open its ports.
     /// </param>
     /// <param name="restored">Is called once the files are in place.</param>
+    public Task StartAsync(
+        DiskImage image, StartChange change, bool precedesLeader, CancellationToken stop, Action? restored = null) =>
+        StartAsync(image, change, precedesLeader ? HeadStart : StartTimeout, stop, restored);
+
+    /// <param name="wait">The longest wait for its ports.</param>
     public async Task StartAsync(
-        DiskImage image, StartChange change, bool precedesLeader, CancellationToken stop, Action? restored = null)
+        DiskImage image, StartChange change, TimeSpan wait, CancellationToken stop, Action? restored = null)
     {
         await Starting.WaitAsync(stop);
         try
@@ -82,7 +87,7 @@ internal sealed class ScriptedNode(INode node)
             if (change != _flags)
                 await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
             restored?.Invoke();
-            await node.StartAsync(precedesLeader ? HeadStart : StartTimeout, stop);
+            await node.StartAsync(wait, stop);
             (Id, IsInUse, IsDown) = (change.Id ?? node.Id, true, false);
         }
         finally

@@ -108,7 +108,8 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
                 return;
             }
 
-            await SleepAsync(pause = Math.Min(pause, MaxPauseMilliseconds));
+            // Dozens of lives with voters run at once, and mostly wait.
+            await SleepAsync(pause = Math.Min(pause, (State.Life?.HasVoters == true ? 3 : 1) * MaxPauseMilliseconds));
         }
     }
 
@@ -143,6 +144,9 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
 
     /// <summary>Records that the step cannot be taken with this build or driver.</summary>
     public void Lack(string what) => Outcome.Add(LifeOutcome.Answer, LifeOutcome.Unimplemented).Lacks = what;
+
+    /// <summary>Records that the step has missed its aim, and with it the rest of the life.</summary>
+    public void Miss(string why) => State = State with { Missed = State.Missed ?? why };
 
     /// <summary>
     /// Waits for halted nodes to exit. Kills the healthy nodes first, since their open streams block the exit (U-50).

@@ -46,6 +46,8 @@ internal sealed class StepInterpreter(StepContext step)
         ClusterStep.Repeat => _calls.RepeatAsync(),
         Overlap overlap => _calls.OverlapAsync(overlap),
         TrapRead trap => TryAsync(new ReadTraps(step).TakeAsync(trap)),
+        Window window => TryAsync(new Windows(step, window).TakeAsync()),
+        RestartFollower => new Voters(step).RestartAsync(step.Subject),
         NoSpace full => TryAsync(TakeWithoutSpaceAsync(full.Inner)),
         _ => throw new UnreachableException($"{action} has no case"),
     };

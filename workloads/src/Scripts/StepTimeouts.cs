@@ -17,7 +17,7 @@ internal static class StepTimeouts
 
         // elastickv waits 5 s for a member that does not answer.
         KeyCall { IsCutover: true } when life.ListFaults().Exists(fault =>
-            fault.Step.Action is KeyCall { Verb: KeyVerb.Add } or ClusterStep.Join { ChangesMembers: false }) => Usual,
+            fault.Step.Action is KeyCall { Verb: KeyVerb.Add } or ClusterStep.Join { IsMisnamed: true }) => Usual,
         _ => life.IsDamaged ? Damaged * (isReplay ? 2 : 1) : Usual,
     };
 }

@@ -29,6 +29,8 @@ internal sealed class TableSteps(ScriptedCluster cluster, LifeRunner runner, str
     /// <summary>The flags that every start of this cluster has.</summary>
     public StartChange Usual { get; private set; } = new();
 
+    public string Folder => folder;
+
     /// <summary>The nodes that should be running.</summary>
     public List<INode> Watched => [.. cluster.Nodes.Where(node => !node.IsDown).Select(node => node.Node)];
 

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
-using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Workloads.Tampering;
 
@@ -25,8 +24,9 @@ internal static class LogEdits
         var crc = (uint)ReadNumber(old[((int)records[^1].Offset + sizeof(ulong))..], field: 2);
         var (term, vote) = (ReadNumber(state.Data.Span, field: 1), ReadNumber(state.Data.Span, field: 2));
         byte[] data = [.. Enumerable.Repeat(RaftPayload.Proposal, 1 + sizeof(ulong)), .. proposal];
-        var added = Frame(WalRecordType.Entry, Encode([0, term, last.Index + 1], data), ref crc);
-        var commit = isCommitted ? Frame(WalRecordType.HardState, Encode([term, vote, last.Index + 1]), ref crc) : [];
+        var added = Frame(WalRecordType.Entry, Protobuf.Encode(0UL, term, last.Index + 1, data), ref crc);
+        var commit =
+            isCommitted ? Frame(WalRecordType.HardState, Protobuf.Encode(term, vote, last.Index + 1), ref crc) : [];
         var longer = DiskFile.Of(segment.Path, [.. old, .. added, .. commit]) with { Mode = segment.Mode };
         return image with { Files = image.Files.Replace(segment, longer) };
     }
@@ -44,30 +44,9 @@ internal static class LogEdits
 
     private static byte[] Frame(WalRecordType type, byte[] data, ref uint crc)
     {
-        var record = Encode([(ulong)type, crc = Crc32C.Update(crc, data)], data);
+        var record = Protobuf.Encode((ulong)type, (ulong)(crc = Crc32C.Update(crc, data)), data);
         var padding = -record.Length & 7;
         var word = (ulong)record.Length + (padding == 0 ? 0 : (ulong)(0x80 + padding) << 56);
         return [.. ByteEdit.ToBigEndian(word, sizeof(ulong)).Reverse(), .. record, .. new byte[padding]];
-    }
-
-    /// <summary>Encodes a protobuf message whose fields are these numbers, and then the bytes.</summary>
-    private static byte[] Encode(ulong[] numbers, byte[]? bytes = null)
-    {
-        using var message = new MemoryStream();
-        using var output = new CodedOutputStream(message, leaveOpen: true);
-        foreach (var (at, number) in numbers.Index())
-        {
-            output.WriteTag(at + 1, WireFormat.WireType.Varint);
-            output.WriteUInt64(number);
-        }
-
-        if (bytes is not null)
-        {
-            output.WriteTag(numbers.Length + 1, WireFormat.WireType.LengthDelimited);
-            output.WriteBytes(ByteString.CopyFrom(bytes));
-        }
-
-        output.Flush();
-        return message.ToArray();
     }
 }

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -86,6 +87,11 @@ internal sealed class DecodedDisk
         var key = Encoding.UTF8.GetBytes(written.Key);
         return Rows.Exists(row => row.Key.AsSpan().EndsWith(key));
     }
+
+    /// <summary>Returns the first key-management entry that follows the raft cutover without an envelope.</summary>
+    public EncryptionEntry? FindClearEntry() => Entries
+        .Where(entry => Sidecar?.RaftCutover > 0 && entry.Key > Sidecar.RaftCutover && entry.Value.Seal == Clear)
+        .Select(entry => EncryptionEntry.Parse(entry.Value.Plain)).FirstOrDefault(entry => entry is not null);
 
     private static bool NamesKnownKey(ReadOnlyMemory<byte> body, KeyRing ring) => Envelope.Fits(body)
         && new Envelope(body) is { HasStorageVersion: true, Flag: <= Envelope.Compressed } envelope

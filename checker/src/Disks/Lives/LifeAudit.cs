@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Lives;
 
@@ -105,6 +106,21 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
     /// <summary>Returns a key as the first sidecar with its id has listed it, or null.</summary>
     public ReadOnlyMemory<byte>? FindWrapped(uint id) =>
         Sidecars.Select(sidecar => sidecar.Keys.GetValueOrDefault(id)?.Wrapped).FirstOrDefault(key => key is not null);
+
+    /// <summary>Returns the payload of a log entry's data, decrypted if its key is known.</summary>
+    public byte[] OpenEntry(ReadOnlyMemory<byte> data)
+    {
+        if (!RaftPayload.TryParse(data, out var payload) || !Envelope.Fits(payload.Body))
+            return payload.Body.ToArray();
+        using var ring = new KeyRing();
+        foreach (var sidecar in Sidecars)
+            ring.Add(sidecar, Unwrap);
+        var envelope = new Envelope(payload.Body);
+        return ring.Find(envelope.KeyId) is { } key
+            && ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain)
+                ? plain.ToArray()
+                : payload.Body.ToArray();
+    }
 
     public byte[]? FindKey(uint id) => FindWrapped(id) is { } wrapped ? Unwrap(wrapped) : null;
 

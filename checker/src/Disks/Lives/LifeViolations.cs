@@ -11,6 +11,7 @@ internal static class LifeViolations
     public const string Stops = "stops", PeerStops = "peer-stops", NotServing = "not-serving";
     public const string LostSet = "lost-set", LostPut = "lost-put", Unreadable = "unreadable";
     public const string WrongValue = "wrong-value", KeyOnDisk = "key-on-disk", Undecryptable = "undecryptable";
+    public const string ClearEntry = "cleartext-entry", LostWrite = "lost-write", ChangedTwice = "changed-twice";
     public const string ClearStore = "cleartext-in-store", ClearLog = "cleartext-in-log";
     public const string StorageNonce = "storage-nonce-reused", RaftNonce = "raft-nonce-reused";
 
@@ -22,14 +23,17 @@ internal static class LifeViolations
         (RaftNonce, "a nonce is used twice under a raft key"),
         (ClearStore, "a value is stored in cleartext after the storage cutover"),
         (ClearLog, "a value is in the Raft log in cleartext after the raft cutover"),
+        (ClearEntry, "a key change or a registration follows the raft cutover in cleartext"),
         (Undecryptable, "a row or log entry does not decrypt with the key that it names"),
         (WrongValue, "a read returns a value that was never written"),
+        (LostWrite, "an acknowledged write that overlapped a key change is lost"),
         (LostPut, "an acknowledged RawPut is lost"),
         (LostSet, "an acknowledged SET is lost"),
         (Unreadable, "an acknowledged value cannot be read"),
         (Stops, "an undamaged node exits or refuses to start"),
         (PeerStops, "the other, undamaged node exits or refuses to start"),
         (NotServing, "an undamaged node does not serve"),
+        (ChangedTwice, "two overlapping calls both say that they made one change"),
     ];
 
     public static (string Kind, string Detail) Split(string violation) =>
@@ -42,6 +46,8 @@ internal static class LifeViolations
     public static string DescribeExpected(string violation) => Split(violation).Kind switch
     {
         KeyOnDisk => "keys are only stored wrapped",
+        ChangedTwice => "at most one of two overlapping calls says that it made a change",
+        ClearEntry => "every entry after the raft cutover is encrypted",
         StorageNonce or RaftNonce => "each nonce is used once",
         ClearStore or ClearLog => "every value that is written after the cutover is encrypted",
         Stops or PeerStops or NotServing => "a node that is undamaged or repaired serves",

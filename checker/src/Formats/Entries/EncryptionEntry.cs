@@ -25,6 +25,9 @@ internal sealed record EncryptionEntry(
     /// <summary>The leading bytes of a key retirement entry, which the key id follows.</summary>
     internal static ReadOnlySpan<byte> RetirePrefix => [OperationTag, WireVersion, Retire];
 
+    /// <summary>Checks whether a payload is a bootstrap or any key operation, whatever its version.</summary>
+    internal static bool IsKeyChange(ReadOnlySpan<byte> payload) => payload is [4 or OperationTag, ..];
+
     /// <summary>
     /// Parses an entry's FSM payload. Returns null if it is malformed or not a supported key-management entry.
     /// </summary>

@@ -15,7 +15,7 @@ internal sealed class LifeMeasurement
     {
         using var disks = TemporaryFolder.Create("lives");
         var lanes = CreateLanes(disks.Path);
-        var cases = GuardTable.Cases.Where((_, at) => at % 4 == 0).ToList();
+        var cases = GuardTable.Cases.Where(one => !one.Life.HasVoters).Where((_, at) => at % 4 == 0).ToList();
         var (stop, cpu, exits) = (CancellationToken.None, Environment.CpuUsage.TotalTime, 0);
 
         await Task.WhenAll(lanes.Select(async (lane, number) =>

@@ -55,8 +55,9 @@ internal sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
     /// <summary>Sends one serialized message to a unary or streaming method, and returns the first response.</summary>
     /// <exception cref="GrpcException">Any answer but OK, no answer in time, or no connection.</exception>
     internal Task<byte[]> CallRawAsync(
-        string service, string name, byte[] request, TimeSpan timeout, CancellationToken cancellationToken) =>
-        ReadAsync($"{service}.{name}", request, readsAll: false, timeout, cancellationToken);
+        string service, string name, byte[] request, TimeSpan timeout, CancellationToken cancellationToken,
+        string? bearerToken = null) =>
+        ReadAsync($"{service}.{name}", request, readsAll: false, timeout, cancellationToken, bearerToken);
 
     /// <summary>Sends one serialized message to <c>Service.Method</c>, and returns the last response.</summary>
     /// <exception cref="GrpcException">Any answer but OK, no answer in time, or no connection.</exception>
@@ -64,12 +65,14 @@ internal sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
         ReadAsync(method, request, readsAll: true, timeout, stop);
 
     private async Task<byte[]> ReadAsync(
-        string path, byte[] request, bool readsAll, TimeSpan timeout, CancellationToken cancellationToken)
+        string path, byte[] request, bool readsAll, TimeSpan timeout, CancellationToken cancellationToken,
+        string? bearerToken = null)
     {
         var (service, name) = (path[..path.LastIndexOf('.')], path[(path.LastIndexOf('.') + 1)..]);
         var verbatim = Marshallers.Create<byte[]>(bytes => bytes, bytes => bytes);
         var method = new Method<byte[], byte[]>(MethodType.ServerStreaming, service, name, verbatim, verbatim);
-        var options = new CallOptions(deadline: DateTime.UtcNow + timeout, cancellationToken: cancellationToken);
+        var headers = bearerToken is null ? null : new Metadata { { "authorization", $"Bearer {bearerToken}" } };
+        var options = new CallOptions(headers, DateTime.UtcNow + timeout, cancellationToken);
         try
         {
             using var call = _calls.AsyncServerStreamingCall(method, host: null, options, request);

@@ -11,11 +11,16 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 /// </param>
 internal sealed record KeyChangeCall(EncryptionEntryKind Kind, ImmutableArray<WriterRegistryEntry> Writers)
 {
+    private const string Active = "already active: ";
+
     /// <summary>The new storage key of a bootstrap or a rotation.</summary>
     public DataKey? Storage { get; init; }
 
     /// <summary>The new raft key of a bootstrap or a rotation.</summary>
     public DataKey? Raft { get; init; }
+
+    /// <summary>Checks whether a summary says that the cutover had been made before.</summary>
+    public static bool FoundActive(string summary) => summary.EndsWith($"{Active}{true}", StringComparison.Ordinal);
 
     /// <summary>Returns the index of the log entry and, for a cutover, what the leader found.</summary>
     /// <exception cref="GrpcException">The node refuses the call, or does not answer in time.</exception>
@@ -39,6 +44,6 @@ internal sealed record KeyChangeCall(EncryptionEntryKind Kind, ImmutableArray<Wr
                 return (rotation.AppliedIndex, null);
         }
 
-        static string Summarize(int members, bool wasActive) => $"{members} members, already active: {wasActive}";
+        static string Summarize(int members, bool wasActive) => $"{members} members, {Active}{wasActive}";
     }
 }

@@ -16,6 +16,9 @@ internal sealed class Link(string from, string to, TimeProvider time)
     private long _reset;
     private long _delayed;
 
+    /// <summary>The latest hold of a port. Connections that began before its first one are never held.</summary>
+    public MessageHold? Hold { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     public bool IsCut => _state.Cut;
 
     public bool IsBlocked => _state.IsBlocked;

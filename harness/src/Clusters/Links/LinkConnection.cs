@@ -28,9 +28,11 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
             if (await WaitForHandshakeAsync(either.Token))
             {
                 await accepter.ConnectAsync(target, either.Token);
-                await Task.WhenAll(
-                    PumpAsync(new LinkPump(opener, accepter, forward, port), either.Token),
-                    PumpAsync(new LinkPump(accepter, opener, back, port), either.Token));
+                var requests = new LinkPump(opener, accepter, forward, port);
+                var replies = new LinkPump(accepter, opener, back, port);
+                if (port.Hold is not null)
+                    AddFilter(requests, replies);
+                await Task.WhenAll(PumpAsync(requests, either.Token), PumpAsync(replies, either.Token));
             }
         }
         catch (SocketException)
@@ -91,6 +93,17 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
         Span<byte> state = stackalloc byte[1];
         opener.GetRawSocketOption((int)SocketOptionLevel.Tcp, TcpInfo, state);
         return state[0] == Established;
+    }
+
+    private void AddFilter(LinkPump requests, LinkPump replies)
+    {
+        var filter = new MessageFilter(() => port.Hold, requests.SendAsync);
+        requests.Filter = filter.ForwardAsync;
+        replies.Filter = async (bytes, stop) =>
+        {
+            await filter.Replies.WaitAsync(stop);
+            await replies.SendAsync(bytes, stop);
+        };
     }
 
     private async Task PumpAsync(LinkPump pump, CancellationToken cancellationToken)

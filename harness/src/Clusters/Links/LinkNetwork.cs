@@ -69,6 +69,13 @@ internal sealed class LinkNetwork : INetwork, IAsyncDisposable
         return _ports[port].TakeDelayed();
     }
 
+    /// <summary>Applies a hold to the messages that peers send to these ports.</summary>
+    internal void Hold(IEnumerable<IPEndPoint> ports, MessageHold hold)
+    {
+        foreach (var target in ports)
+            _ports[target].Hold = hold;
+    }
+
     public Task LoseAsync(string from, string to, double share, CancellationToken cancellationToken) =>
         throw new NotSupportedException("the process driver cannot drop packets");
 

@@ -28,6 +28,9 @@ internal sealed class LinkPump(Socket source, Socket target, Link link, Link por
 
     private volatile bool _broken;
 
+    /// <summary>Takes the bytes that the link lets pass, in place of <see cref="SendAsync"/>.</summary>
+    public Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask>? Filter { get; set; }
+
     /// <summary>
     /// Forwards data until the stream ends. Returns true if the sender's socket failed, so that the connection must be
     /// reset.
@@ -36,6 +39,12 @@ internal sealed class LinkPump(Socket source, Socket target, Link link, Link por
     {
         await Task.WhenAll(ReadAsync(cancellationToken), WriteAsync(cancellationToken));
         return _broken;
+    }
+
+    public async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        while (!bytes.IsEmpty)
+            bytes = bytes[await target.SendAsync(bytes, cancellationToken)..];
     }
 
     private async Task ReadAsync(CancellationToken cancellationToken)
@@ -104,16 +113,10 @@ internal sealed class LinkPump(Socket source, Socket target, Link link, Link por
             await port.PassAsync(at, bytes, cancellationToken);
             await link.PassAsync(at, bytes, cancellationToken);
             foreach (var segment in buffer.Slice(0, bytes))
-                await SendAsync(segment, cancellationToken);
+                await (Filter?.Invoke(segment, cancellationToken) ?? SendAsync(segment, cancellationToken));
             link.Delivered(bytes);
             buffer = buffer.Slice(bytes);
         }
-    }
-
-    private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
-    {
-        while (!bytes.IsEmpty)
-            bytes = bytes[await target.SendAsync(bytes, cancellationToken)..];
     }
 
     private (int Bytes, long At) NextArrival()

@@ -25,7 +25,7 @@ internal static partial class AdminRow
     public static bool IsClusterStep(string operation) =>
         operation is Start or Step or Rollout or Lead or Kill or Restart or Join;
 
-    public static bool BeginsLife(Request row) => row.Operation == Start && Life.Worlds.Contains(row.Arguments);
+    public static bool BeginsLife(Request row) => row.Operation == Start && Life.AllWorlds.Contains(row.Arguments);
 
     /// <summary>
     /// Begins a life with a START row, or extends it with a STEP row. Other rows act on its cluster, but have no
@@ -106,7 +106,7 @@ internal static partial class AdminRow
             _ when IsCall(row) => ReplyJson.Parse(sample) is JsonObject ? null : "a JSON object",
             (Start, [[>= '1' and <= '5'], [>= '1' and <= '5']]) or (Lead or Kill or Join, []) => null,
             (Start, _) when BeginsLife(row) => null,
-            (Start, _) => "the numbers of nodes and of groups, each from 1 to 5, or lone, pair or groups",
+            (Start, _) => "the numbers of nodes and of groups, each from 1 to 5, or lone, pair, groups or voters",
             (Step, _) =>
                 LifeSteps.Find(row.Arguments.Split(" @")[0]) is not null && row.Port == (1, 1) ? null : "no node",
             (Lead or Kill or Join, _) => $"only a node, as in {row.Operation}:n2",

@@ -73,7 +73,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             RunDirectory = folder,
             Tuning = tuning,
             Defect = defect,
-            HasLinks = false,
+            HasLinks = tuning.NeedsLinks,
             PointsFolder = node.PointsFolder,
         };
 

@@ -60,7 +60,7 @@ internal static class LifeSession
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,
-            Guards = [.. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly)],
+            Guards = [.. GuardTable.Cases.Where(one => !one.Life.HasVoters && (request.SendsAll || !one.IsNightly))],
             GuardTime = request.GuardTime,
             Log = log,
             Approved = request.Approved,
