@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>The event that triggers a known issue, with the duration and nodes of its effect.</summary>
-internal sealed record IssueTrigger(TriggerEvent Event)
+internal sealed record IssueTrigger([property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] TriggerEvent Event)
 {
     /// <summary>The names that the event may have, with <c>*</c> as a wildcard; empty for any.</summary>
     public ImmutableArray<string> Name { get; init; } = [];

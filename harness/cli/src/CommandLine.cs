@@ -112,6 +112,7 @@ internal static class CommandLine
             InitCommand.Create(),
             RolloutCommand.Create(faults, signals),
             JudgeCommand.Create(faults),
+            ApproveCommand.Create(),
             ScenarioCommand.Create(faults, signals),
             ScenariosCommand.Create(),
             CampaignCommand.Create(faults, signals),

@@ -12,6 +12,8 @@ internal sealed class Life
     public const string Lone = "lone", Groups = "groups", Pair = "pair";
     public const string Voters = "voters", VoterGroups = "voter-groups", ThreeVoters = "three-voters";
 
+    private string? _text, _triggerText;
+
     private Life(Life? parent, LifeStep step, int? from)
     {
         (Parent, Step, From) = (parent, step, from);
@@ -71,6 +73,17 @@ internal sealed class Life
     /// <summary>Whether the nodes are voters that reach each other through proxies.</summary>
     public bool HasVoters => World is Voters or VoterGroups or ThreeVoters;
 
+    /// <summary>The cluster and the rollout's progress, as guards.txt writes them.</summary>
+    public string PhaseName => (HasVoters ? (Size.Nodes > 2 ? "T" : "V") : IsPair ? "P" : "")
+        + (Size.Groups > 1 ? "G" : "") + (Stage is "" ? "N" : Stage);
+
+    /// <summary>The names of the faults that have not been repaired, in order.</summary>
+    public ImmutableArray<string> Input => [.. ListFaults().Select(fault => fault.Step.Name).Reverse()];
+
+    /// <summary>Whether the step <c>repair</c> would undo all damage. Planted entries and rows stay.</summary>
+    public bool CanBeRepaired => IsDamaged && !Then("repair").IsDamaged && ListFaults().TrueForAll(fault =>
+        fault.Step is { Edit: null or { Path: not null } or { Parts.IsEmpty: false } } or { Verb: "kek" or "sidecar" });
+
     public string LastStep => From is null ? Step.Name : $"{Step.Name} @{From}";
 
     /// <summary>This sequence's steps up to and including the node's latest start.</summary>
@@ -94,6 +107,19 @@ internal sealed class Life
             ? steps.Skip(1).Aggregate(new Life(null, LifeSteps.Find(steps[0]), null), (life, step) => life.Then(step))
             : throw new FormatException(
                 $"a life cannot begin with {LifeSyntax.Quote(steps[0])}: use {string.Join(", ", AllWorlds)}");
+    }
+
+    /// <summary>Returns null if a step is unknown or out of place.</summary>
+    public static Life? TryParse(string text)
+    {
+        try
+        {
+            return Parse(text);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Begins a life on a cluster of voters, as the <c>START</c> of an admin table does.</summary>
@@ -187,15 +213,18 @@ internal sealed class Life
     /// Formats the steps for matching against known issues' trigger patterns. A step that restores old files also lists
     /// the steps taken since they were saved.
     /// </summary>
-    public string FormatForTriggers() => string.Join(", ", ListPrefixes().Select(life => life.From is { } from
-        ? $"{life.Step.Name} <{string.Join(' ', life.Parent!.ListPrefixes(from).Select(one => one.Step.Name))}>"
-        : life.Step.TriggerName).Where(name => name is not ""));
+    public string FormatForTriggers() => _triggerText ??= Append(Parent?.FormatForTriggers(), From is { } from
+        ? $"{Step.Name} <{string.Join(' ', Parent!.ListPrefixes(from).Select(one => one.Step.Name))}>"
+        : Step.TriggerName);
 
     /// <summary>Returns a numbered line in plain words for each step.</summary>
     public IEnumerable<string> Describe() =>
         ListPrefixes().Select(life => $"{life.Depth}. {life.Step.Meaning} {life.From}".TrimEnd());
 
-    public override string ToString() => string.Join(", ", ListPrefixes().Select(life => life.LastStep));
+    public override string ToString() => _text ??= Append(Parent?.ToString(), LastStep);
+
+    private static string Append(string? steps, string step) =>
+        steps is null ? step : step is "" ? steps : $"{steps}, {step}";
 
     /// <summary>
     /// Checks whether the last step undoes all damage: by putting files back, or by following a start with wrong flags

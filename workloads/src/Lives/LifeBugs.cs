@@ -14,9 +14,15 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<KnownIssue> Closed)
 {
     /// <summary>
-    /// The bugs seen in the base build but not the candidate. Tests that trigger them may have different outcomes.
+    /// The bugs seen in the base build but not the candidate. Their entries say which outcomes may change.
     /// </summary>
     public ImmutableArray<KnownIssue> Gone { get; init; } = [];
+
+    /// <summary>
+    /// The bugs whose fixes may change outcomes. Without a shortest life, nothing can show that a bug is gone, so it is
+    /// enough that it is recorded as fixed.
+    /// </summary>
+    private IEnumerable<KnownIssue> Fixed => Gone.Concat(Closed.Where(issue => !issue.HasShortestLives));
 
     /// <summary>
     /// Returns the first known issue that this step sequence triggers and that explains the violation.
@@ -60,43 +66,25 @@ internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<Kn
     public IEnumerable<KnownIssue> ListTriggered(Life life) =>
         Closed.Concat(Open).Where(issue => issue.Lives.Any(rule => rule.IsTriggeredBy(life.FormatForTriggers())));
 
-    /// <summary>Checks whether the entry of a fixed bug names a changed fact as corrected.</summary>
-    public bool IsCorrected(LifeChange change) => change is { IsAdded: true, Trial: { Base: { } old } trial }
-        && Closed.SelectMany(issue => issue.Corrects).Any(one => one.AppliesAfter(trial.Life.FormatForTriggers())
-            && old[change.Field].Any(fact => one.Describes(change.Field, fact, change.Fact)));
+    /// <summary>Returns the fixed bug that explains why the base's node has exited in this life, or null.</summary>
+    public KnownIssue? FindFixedExit(Life life, string exit) => Find(Fixed, life, $"{LifeViolations.Stops}: {exit}");
 
-    /// <summary>
-    /// Checks whether an outcome shows a bug: by a violation, an exit or a sign that its entry lists.
-    /// </summary>
-    public static bool Shows(KnownIssue issue, Life life, LifeOutcome? outcome) => outcome is not null
-        && issue.Lives.Any(rule => rule.IsTriggeredBy(life.FormatForTriggers())
-            && (outcome[LifeOutcome.Violations].Any(rule.Covers) || CoversExit(rule, outcome)
-                || rule.Signs.Select(LifeViolations.Split).Any(sign =>
-                    outcome[sign.Kind].Any(fact => fact.Contains(sign.Detail, StringComparison.Ordinal)))));
+    /// <summary>Checks whether a fixed bug lists the text of an exit, in any life.</summary>
+    public bool IsTextOfFixed(string exit) =>
+        Fixed.SelectMany(issue => issue.Lives).Any(rule => rule.Covers($"{LifeViolations.Stops}: {exit}"));
 
-    /// <summary>
-    /// Checks whether a fix explains a changed outcome. The base must show the fixed bug in this step or an earlier
-    /// one, unless the rule names no effect, or the candidate only refuses the damage that triggers the bug. A guard
-    /// of the base must stay, but the exit of an undamaged or repaired node is no guard, and nor is a crash.
-    /// </summary>
-    /// <param name="earlier">The trials of this life's earlier steps.</param>
-    public bool IsOutcomeOfFix(LifeTrial trial, params IEnumerable<LifeTrial> earlier)
+    /// <summary>Returns the fixed bug whose <c>signs</c> or <c>corrects</c> name a changed fact, or null.</summary>
+    /// <param name="old">The base's fact; empty if the fact is gained.</param>
+    /// <param name="now">The candidate's fact; empty if the fact is lost.</param>
+    public KnownIssue? FindCorrection(Life life, string field, string old, string now)
     {
-        var (life, old, now, _) = trial;
-        var steps = earlier.Append(trial).ToList();
-        var isGuard = life.IsDamaged && now.Exit is not null && (life.Step.IsStart || old?.Exit is not null);
+        var steps = life.FormatForTriggers();
+        return Fixed.FirstOrDefault(
+                issue => issue.Lives.Any(rule => rule.Signs.Any(IsLost) && rule.IsTriggeredBy(steps)))
+            ?? Gone.Concat(Closed).FirstOrDefault(issue => issue.Corrects.Any(one =>
+                one.AppliesAfter(steps) && one.DescribesFact(field, old, now)));
 
-        // Without a shortest life, a bug counts as gone in each life in which only the base shows it.
-        var gone = Gone.Concat(Closed.Where(issue => !ListShortest([issue]).Any()
-            && steps.Exists(one => Shows(issue, one.Life, one.Base) && !Shows(issue, one.Life, one.Candidate))));
-        return !trial.HasNewCrashOnDamage && gone.Any(issue => issue.Lives
-            .Where(rule => rule.IsTriggeredBy(life.FormatForTriggers()))
-            .Any(rule => old?.Exit is not null && now.Exit is null
-                ? !life.IsDamaged || CoversExit(rule, old)
-                : (rule.Shows.IsEmpty ? rule.Signs.IsEmpty : isGuard)
-                    || steps.Exists(one => Shows(issue, one.Life, one.Base))));
+        bool IsLost(string sign) => LifeViolations.Split(sign) is var (name, text) && name == field
+            && old.Contains(text, StringComparison.Ordinal) && !now.Contains(text, StringComparison.Ordinal);
     }
-
-    private static bool CoversExit(IssueLives rule, LifeOutcome outcome) =>
-        outcome.Exit is { } exit && rule.Covers($"{LifeViolations.Stops}: {exit}");
 }

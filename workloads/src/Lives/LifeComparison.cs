@@ -1,18 +1,23 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>Runs lives within a time budget, and compares their outcomes with the base's, if there is one.</summary>
 /// <remarks>
-/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of fixed bugs come
-/// first, whatever the budget; then tier 0, the shortest lives of open bugs, and the guard cases.
-/// <see cref="LifeExplorer"/> hands out the tiers, each <see cref="LifeLane"/> runs them, and
-/// <see cref="LifeFindings"/> decides what counts. A life is continued only while it has no violation and no failing
-/// difference, so that a cause is not reported again through its effects.
+/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The examples of approvals and the shortest
+/// lives of fixed bugs come first, whatever the budget; then tier 0, the shortest lives of open bugs, and the guard
+/// cases. <see cref="LifeExplorer"/> hands out the tiers, each <see cref="LifeLane"/> runs them, and
+/// <see cref="LifeFindings"/> decides what counts. Only a broken invariant ends a life or the search, so that one
+/// comparison finds all that needs a review.
 /// </remarks>
 internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bugs, TimeProvider time)
 {
+    /// <summary>The trials after which an example that shows no change has expired.</summary>
+    private const int MaxExampleTrials = 4;
+
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(15), ProgressPause = TimeSpan.FromSeconds(30);
 
     /// <summary>The usual time of tier 0, the known bugs' lives and the guard cases, on two cores.</summary>
@@ -28,6 +33,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     private long? _casesBegan;
     private bool _hasRunListed;
     private LifeReplays _replays = null!;
+    private LifeExplorer _explorer = null!;
 
     public required TimeSpan Budget { get; init; }
 
@@ -49,7 +55,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <summary>Where the trials and the files of findings are stored; null for nowhere.</summary>
     public LifeLog? Log { get; init; }
 
-    public ApprovedChanges? Approved { get; init; }
+    public ImmutableArray<ApprovalLine> Approvals { get; init; } = [];
 
     public Action<string> Progress { get; init; } = _ => { };
 
@@ -68,71 +74,93 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
     public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
     {
-        var findings = new LifeFindings(bugs, one => empty.Fails(one) && Approved?.Covers(one) != true)
-        {
-            KeepFiles = trial => Log?.KeepFiles(trial),
-        };
-        (_replays, _began) = (new LifeReplays(findings, Record, Print) { Proven = Proven }, time.GetTimestamp());
+        var findings = new LifeFindings(bugs, Approvals);
+        var report = new LifeReport(findings, empty, Approvals) { KeepFiles = trial => Log?.KeepFiles(trial) };
+        _replays = new LifeReplays(findings, report, Record, Print) { Proven = Proven };
+        (_explorer, _began) = (new LifeExplorer(empty.Seed), time.GetTimestamp());
         lanes.ToList().ForEach(lane => lane.BaseLacks = lanes[0].BaseLacks);
-        var explorer = new LifeExplorer(empty.Seed);
         await using var ticker =
             time.CreateTimer(_ => Print(DescribeProgress()), state: null, ProgressPause, ProgressPause);
-        await ForEachAsync(LifeBugs.ListShortest(bugs.Closed), RunListedAsync, isDue: true);
-        await ForEachAsync(Life.Worlds.Select(Life.Parse), (start, lane) => ExtendAsync([start], lane));
-        for (; _tier <= LastTier && !IsOver(); _tier += IsOver() ? 0 : 1)
+
+        // An approval counts only while its example shows the change, and a fixed bug must never come back unseen.
+        await ForEachAsync(Approvals, (line, lane) => RunExampleAsync(line, findings, lane, stop), isDue: true, stop);
+        await RunListedAsync(LifeBugs.ListShortest(bugs.Closed), isDue: true, stop);
+        await ForEachAsync(
+            Life.Worlds.Select(Life.Parse), (start, lane) => ExtendAsync([start], lane, stop), isDue: false, stop);
+        while (_tier <= LastTier && !IsOver())
         {
             if (_tier == 1)
-            {
-                var phases = Guards.Select(one => one.Phase).Where(_ => GuardTime is null).DistinctBy(one => $"{one}");
-                await ForEachAsync(LifeBugs.ListShortest(bugs.Open).Concat(phases), RunListedAsync);
-                _casesBegan = time.GetTimestamp();
-                await ForEachAsync(Guards, (one, lane) => RunGuardAsync(one, lane, stop));
-            }
-
+                await RunRequiredAsync(stop);
             _hasRunListed = _tier > 0;
-            await DispatchAsync(TakeBatch, stop);
+            await DispatchAsync(lane => TakeBatch(lane, stop), stop);
+
+            // A tier that the time has cut short stays the current one.
+            _tier += IsOver() ? 0 : 1;
         }
 
-        var summary = Summarize(empty, explorer);
+        await _replays.SettleAsync(lanes[0], stop);
+        var summary = Summarize(empty);
         Log?.End(summary);
-        return findings.AddTo(summary);
+        return report.AddTo(summary);
 
         void Record(LifeTrial trial)
         {
             Log?.Add(trial);
             findings.Add(trial);
         }
+    }
 
-        Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run, bool isDue = false)
-        {
-            var left = new Queue<T>(items);
-            return DispatchAsync(
-                lane => (isDue || !IsOver()) && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
-        }
+    /// <summary>Runs the lives of open bugs, which show their fixes, and then the guard cases.</summary>
+    private async Task RunRequiredAsync(CancellationToken stop)
+    {
+        var phases = GuardTime is null ? Guards.Select(one => one.Phase).DistinctBy(one => $"{one}") : [];
+        await RunListedAsync(LifeBugs.ListShortest(bugs.Open).Concat(phases), isDue: false, stop);
+        _casesBegan = time.GetTimestamp();
+        await ForEachAsync(Guards, (one, lane) => RunGuardAsync(one, lane, stop), isDue: false, stop);
+    }
 
-        async Task RunListedAsync(Life whole, LifeLane lane)
-        {
-            var trials = new List<LifeTrial>();
-            foreach (var life in whole.ListPrefixes())
-                trials.Add(await _replays.RunAsync(life, TrialKind.First, lane, stop));
-            await CheckAsync(trials, lane, stop);
-        }
+    /// <param name="isDue">Whether the items are run even if the time is up.</param>
+    private Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run, bool isDue, CancellationToken stop)
+    {
+        var left = new Queue<T>(items);
+        return DispatchAsync(
+            lane => (isDue || !IsOver()) && left.TryDequeue(out var next) ? () => run(next, lane) : null, stop);
+    }
 
-        Func<Task>? TakeBatch(LifeLane lane)
-        {
-            List<Life> batch;
-            lock (_taken)
-                batch = IsOver() ? [] : explorer.Take(_tier, lane);
-            return batch is [] ? null : () => ExtendAsync(batch, lane);
-        }
+    private Task RunListedAsync(IEnumerable<Life> lives, bool isDue, CancellationToken stop) => ForEachAsync(
+        lives,
+        async (life, lane) => await CheckAsync(await _replays.RunStepsAsync(life, after: -1, lane, stop), lane, stop),
+        isDue,
+        stop);
 
-        async Task ExtendAsync(List<Life> batch, LifeLane lane)
+    /// <summary>Runs the example of an approval. It is checked once the other lines are known to count.</summary>
+    private async Task RunExampleAsync(ApprovalLine line, LifeFindings findings, LifeLane lane, CancellationToken stop)
+    {
+        if (line.Protocol is not null || Life.TryParse(line.Example) is not { } example)
+            return;
+        await _replays.RunStepsAsync(example, after: -1, lane, stop);
+        for (var count = 1; count < MaxExampleTrials && findings.IsShown(line) == false; count++)
+            await _replays.RunAsync(example, TrialKind.Replay, lane, stop);
+    }
+
+    private Func<Task>? TakeBatch(LifeLane lane, CancellationToken stop)
+    {
+        List<Life> batch;
+        lock (_taken)
+            batch = IsOver() ? [] : _explorer.Take(_tier, lane);
+        return batch is [] ? null : () => ExtendAsync(batch, lane, stop);
+    }
+
+    private async Task ExtendAsync(List<Life> batch, LifeLane lane, CancellationToken stop)
+    {
+        foreach (var life in batch.TakeWhile(_ => !IsOver()))
         {
-            foreach (var life in batch.TakeWhile(_ => !IsOver()))
-            {
-                var trials = await RunWithFollowUpsAsync(life, lane, stop);
-                Offer(await CheckAsync(trials, lane, stop), explorer, lane);
-            }
+            var trials = await RunWithFollowUpsAsync(life, lane, stop);
+            Offer(await CheckAsync(trials, lane, stop), lane);
+
+            // The explorer repairs each kind of refusal only once, but a changed one may be what destroys the keys.
+            if (trials[^1].Differs && await _replays.RepairAsync(trials[^1], lane, stop) is { } repaired)
+                await CheckAsync([repaired], lane, stop);
         }
     }
 
@@ -148,17 +176,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     private async Task RunGuardAsync(GuardCase guard, LifeLane lane, CancellationToken stop)
     {
-        var trials = new List<LifeTrial>();
-        foreach (var life in guard.Life.ListPrefixes(after: guard.Phase.Depth).Where(life => !life.IsStopped))
-        {
-            // Nothing but a start reaches a node that has exited.
-            if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
-                continue;
-            trials.Add(await _replays.RunAsync(life, TrialKind.First, lane, stop));
-            if (trials[^1].Candidate.IsUnsupported)
-                break;
-        }
-
+        var trials = await _replays.RunStepsAsync(guard.Life, guard.Phase.Depth, lane, stop);
         var last = trials[^1];
         await CheckAsync(trials, lane, stop);
         lock (_taken)
@@ -215,7 +233,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     private bool IsOver()
     {
-        var mayOverrun = MayOverrun && !_hasRunListed && !_replays.HasViolation
+        var mayOverrun = MayOverrun && !_hasRunListed && _replays.Broken == 0
             && !(_casesBegan is { } began && time.GetElapsedTime(began) >= GuardTime);
         return _replays.IsFull || time.GetElapsedTime(_began) >= (mayOverrun ? Budget + MaxOvertime : Budget);
     }
@@ -226,7 +244,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         lock (_taken)
         {
             _steps += trials.Count;
-            _equal += passed.Count(trial => !LifeChange.ListDifferences(trial).Any());
+            _equal += passed.Count(trial => !trial.Differs);
             _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
             _longest = Math.Max(_longest, trials[^1].Life.Depth);
             _taken.UnionWith(
@@ -237,25 +255,25 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     }
 
     /// <summary>
-    /// Queues lifecycle tests to be extended by one more step. A test qualifies if its node exited or its last step
+    /// Queues lives to be extended by one more step. A life qualifies if its node exited or its last step
     /// completed normally.
     /// </summary>
-    private void Offer(List<LifeTrial> trials, LifeExplorer explorer, LifeLane lane)
+    private void Offer(List<LifeTrial> trials, LifeLane lane)
     {
         lock (_taken)
         {
             if (trials is [{ Candidate.IsUnsupported: true, Life.Step.Name: var name }, ..])
-                explorer.Unsupported.Add(name);
+                _explorer.Unsupported.Add(name);
             foreach (var (life, _, now, _) in trials.TakeWhile(one => !one.Candidate.IsRefused))
             {
                 if (now.Exit is not null || now[LifeOutcome.Violations].Count + now[LifeOutcome.Stuck].Count == 0)
-                    explorer.Add(life, now.Exit, lane);
+                    _explorer.Add(life, now.Exit, lane);
             }
         }
     }
 
     /// <summary>Says what was covered, and what was not.</summary>
-    private TwinReport Summarize(TwinReport empty, LifeExplorer explorer)
+    private TwinReport Summarize(TwinReport empty)
     {
         string[] covered =
         [
@@ -265,12 +283,12 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             "each step with each feature of a state",
             "each step from each distinct state",
         ];
-        var why = _replays.IsFull ? $"after {_replays.Failures} failures"
+        var why = _replays.IsFull ? $"after {_replays.Broken} failures"
             : _tier > LastTier ? "for the nightly" : "for lack of time";
         string?[] left =
         [
             _tier < covered.Length ? $"tier {_tier} ({covered[_tier]}) is left unfinished, {why}" : null,
-            explorer.Unsupported.Count > 0 ? $"the build lacks {string.Join(", ", explorer.Unsupported)}" : null,
+            _explorer.Unsupported.Count > 0 ? $"the build lacks {string.Join(", ", _explorer.Unsupported)}" : null,
             _cases < Guards.Count && GuardTime is not null
                 ? $"{Guards.Count - _cases} guard cases, which are too slow in containers: compare binaries to run all"
                 : null,
@@ -292,10 +310,10 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
             Protocols =
                 MayOverrun || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
             Doubts = doubt is null ? [] : [MayOverrun ? doubt : $"{doubt}; give the comparison two minutes or more"],
-            NotCompared = [.. left.OfType<string>().Select(LifeFindings.Label)],
-            Notes = [LifeFindings.Label(done)],
+            NotCompared = [.. left.OfType<string>().Select(LifeChange.Label)],
+            Notes = [LifeChange.Label(done)],
         };
     }
 
-    private void Print(string line) => Progress(LifeFindings.Label(line));
+    private void Print(string line) => Progress(LifeChange.Label(line));
 }

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -39,14 +40,13 @@ internal sealed class LifeLog : IDisposable
     private readonly Lock _writing = new();
 
     /// <summary>Begins the log, and removes what an earlier comparison has left in the folder.</summary>
-    public LifeLog(string folder, TwinReport empty, LifeBugs bugs, ApprovedChanges? approved)
+    public LifeLog(string folder, TwinReport empty, LifeBugs bugs, ImmutableArray<ApprovalLine> approvals)
     {
         Clear(_folder = folder);
         _file = new StreamWriter(new GZipStream(File.Create(Path.Combine(folder, FileName)), CompressionLevel.Fastest));
-        Write(new Line
-        {
-            Header = new(Version, empty, Pack(bugs.Open), Pack(bugs.Closed), Pack(bugs.Gone), approved?.Digests ?? []),
-        });
+        ImmutableArray<string> digests = [.. approvals.Select(one => one.Digest)];
+        var header = new Header(Version, empty, Pack(bugs.Open), Pack(bugs.Closed), Pack(bugs.Gone), digests);
+        Write(new Line { Header = header with { ApprovalLines = [.. approvals.Select(one => $"{one}")] } });
 
         // The rest of an entry explains runs, and decides no life.
         static JsonNode Pack(IEnumerable<KnownIssue> issues) => JsonSerializer.SerializeToNode(
@@ -69,8 +69,9 @@ internal sealed class LifeLog : IDisposable
 
     /// <summary>Decides the stored lives again.</summary>
     /// <param name="bugs">The known issues to apply; null for the stored ones.</param>
+    /// <param name="approved">The approvals to apply; null for the stored ones.</param>
     /// <exception cref="MalformedInputException">The file is damaged, or a later release has written it.</exception>
-    public static TwinReport Judge(string path, LifeBugs? bugs = null)
+    public static TwinReport Judge(string path, LifeBugs? bugs = null, ApprovedChanges? approved = null)
     {
         var number = 1;
         try
@@ -80,13 +81,10 @@ internal sealed class LifeLog : IDisposable
             if (first?["version"]?.GetValue<int>() is not Version)
                 throw new FormatException($"it is not a log of lives in version {Version}");
             var header = first.Deserialize<Header>(Json)!;
-            var approved = new ApprovedChanges(FileName, string.Join('\n', header.Approved));
-            bugs = (bugs ?? new(Unpack(header.Open), Unpack(header.Closed))) with { Gone = Unpack(header.Gone) };
-            var findings = new LifeFindings(bugs, one => header.Report.Fails(one) && !approved.Covers(one))
-            {
-                KeepFiles = trial => NameFolder(trial) is var name
-                    && Directory.Exists(Path.Combine(Path.GetDirectoryName(path) ?? "", name)) ? name : null,
-            };
+            var approvals =
+                approved?.Lines ?? [.. header.ApprovalLines.Select(ApprovalLine.Parse).OfType<ApprovalLine>()];
+            var findings = new LifeFindings(ChooseBugs(header, bugs), approvals);
+            var lives = new Dictionary<string, Life>(StringComparer.Ordinal);
             var summary = header.Report with { Doubts = ["the lives were interrupted"] };
 
             // A kill can cut the last line short.
@@ -98,12 +96,15 @@ internal sealed class LifeLog : IDisposable
                 var line = JsonSerializer.Deserialize<Line>(text, Json);
                 summary = line?.Summary ?? summary;
                 if (line is { Life: { } life, Candidate: { } now })
-                    findings.Add(new(Life.Parse(life), line.Base?.Load(), now.Load(), line.Kind));
+                    findings.Add(new(Parse(life, lives), line.Base?.Load(), now.Load(), line.Kind));
             }
 
-            var report = findings.AddTo(summary);
-            var marked = report.Differences.Select(one => one with { IsApproved = approved.Covers(one) });
-            return report with { Differences = [.. marked] };
+            var report = new LifeReport(findings, header.Report, approvals)
+            {
+                KeepFiles = trial => NameFolder(trial) is var name
+                    && Directory.Exists(Path.Combine(Path.GetDirectoryName(path) ?? "", name)) ? name : null,
+            };
+            return report.AddTo(summary);
         }
         catch (Exception error)
             when (error is JsonException or FormatException or InvalidDataException or InvalidOperationException)
@@ -111,9 +112,6 @@ internal sealed class LifeLog : IDisposable
             throw new MalformedInputException(
                 path, number, $"cannot be judged, because {error.Message.TrimEnd('.')}: run the lives again", error);
         }
-
-        static ImmutableArray<KnownIssue> Unpack(JsonNode issues) =>
-            issues.Deserialize<ImmutableArray<KnownIssue>>(ConfigFile.Options);
     }
 
     public void Add(LifeTrial trial) => Write(new Line
@@ -148,6 +146,34 @@ internal sealed class LifeLog : IDisposable
 
     public void Dispose() => _file.Dispose();
 
+    /// <summary>Takes the bugs that the comparison saw fixed from the given list, since it may correct them.</summary>
+    private static LifeBugs ChooseBugs(Header header, LifeBugs? given)
+    {
+        var bugs = given ?? new(Unpack(header.Open), Unpack(header.Closed));
+        var gone = Unpack(header.Gone)
+            .Select(stored => bugs.Open.Concat(bugs.Closed).FirstOrDefault(issue => issue.Id == stored.Id) ?? stored);
+        return bugs with { Gone = [.. gone] };
+    }
+
+    private static ImmutableArray<KnownIssue> Unpack(JsonNode issues)
+    {
+        // The trigger of a run's exit decides no life, and older files have it without its event.
+        foreach (var explanation in issues.AsArray().SelectMany(issue => issue?["explains"]?.AsArray() ?? []))
+            explanation?.AsObject().Remove("when");
+        return issues.Deserialize<ImmutableArray<KnownIssue>>(ConfigFile.Options);
+    }
+
+    /// <summary>Parses each step once, however many lives share it.</summary>
+    private static Life Parse(string text, Dictionary<string, Life> known)
+    {
+        if (known.TryGetValue(text, out var life))
+            return life;
+        var end = text.LastIndexOf(", ", StringComparison.Ordinal);
+        return known[text] = end > 0 && known.TryGetValue(text[..end], out var parent)
+            ? parent.Then(text[(end + 2)..])
+            : Life.Parse(text);
+    }
+
     private static string NameFolder(LifeTrial trial) =>
         $"{FindingsFolder}/{Convert.ToHexStringLower(LifeKeys.Derive($"{trial.Life}"))[..8]}";
 
@@ -159,7 +185,11 @@ internal sealed class LifeLog : IDisposable
     }
 
     private sealed record Header(
-        int Version, TwinReport Report, JsonNode Open, JsonNode Closed, JsonNode Gone, ImmutableArray<string> Approved);
+        int Version, TwinReport Report, JsonNode Open, JsonNode Closed, JsonNode Gone, ImmutableArray<string> Approved)
+    {
+        /// <summary>The whole lines, of which <c>Approved</c> has only the digests.</summary>
+        public ImmutableArray<string> ApprovalLines { get; init; } = [];
+    }
 
     private sealed record Line
     {

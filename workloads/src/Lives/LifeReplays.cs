@@ -1,32 +1,39 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>Runs the replays that <see cref="LifeFindings"/> needs for a ruling, and shrinks what fails.</summary>
+/// <summary>Runs the replays that <see cref="LifeFindings"/> needs for a ruling, and shrinks what is broken.</summary>
+/// <remarks>
+/// One life confirms a change in full. Its further items then need one replay each, and approved items none, so that a
+/// change that shows in hundreds of lives costs little more than one that shows once.
+/// </remarks>
 /// <param name="record">Receives every trial, and must pass it on to the findings.</param>
-internal sealed class LifeReplays(LifeFindings findings, Action<LifeTrial> record, Action<string> progress)
+internal sealed class LifeReplays(
+    LifeFindings findings, LifeReport report, Action<LifeTrial> record, Action<string> progress)
 {
-    private const int MaxFailures = 5;
+    private const int MaxBroken = 5, MaxPictures = 5;
 
-    private readonly HashSet<string> _tried = new(StringComparer.Ordinal), _allowed = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _triedFixes = new(StringComparer.Ordinal);
     private readonly AsyncLock _confirming = new();
 
-    /// <summary>The kinds of failure that were confirmed, and whether each is a violation.</summary>
-    private readonly ConcurrentDictionary<string, bool> _failed = new(StringComparer.Ordinal);
+    /// <summary>The entries that were confirmed, and whether each is broken.</summary>
+    private readonly ConcurrentDictionary<string, bool> _confirmed = new(StringComparer.Ordinal);
+
+    /// <summary>The entries and items that need no further replay.</summary>
+    private readonly ConcurrentDictionary<(string Entry, string? Item), bool> _repeated = [];
 
     /// <summary>Is called with each failure, once it is confirmed and shrunk.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
-    public int Failures => _failed.Count;
+    /// <summary>The number of confirmed failures that no approval can allow.</summary>
+    public int Broken => _confirmed.Values.Count(isBroken => isBroken);
 
-    /// <summary>Whether one of the failures is a violation, which no approval can allow.</summary>
-    public bool HasViolation => _failed.Values.Contains(true);
-
-    /// <summary>Whether enough distinct failures were found to end the search.</summary>
-    public bool IsFull => Failures >= MaxFailures;
+    /// <summary>Whether enough is broken to end the search.</summary>
+    public bool IsFull => Broken >= MaxBroken;
 
     public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, LifeLane lane, CancellationToken stop)
     {
@@ -35,25 +42,54 @@ internal sealed class LifeReplays(LifeFindings findings, Action<LifeTrial> recor
         return trial;
     }
 
+    /// <summary>Runs the steps of a life that follow step <c>after</c>, and repairs what is then refused.</summary>
+    public async Task<List<LifeTrial>> RunStepsAsync(Life whole, int after, LifeLane lane, CancellationToken stop)
+    {
+        var trials = new List<LifeTrial>();
+        foreach (var life in whole.ListPrefixes(after).Where(life => !life.IsStopped))
+        {
+            // Nothing but a start reaches a node that has exited.
+            if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
+                continue;
+            trials.Add(await RunAsync(life, TrialKind.First, lane, stop));
+            if (trials[^1].Candidate.IsUnsupported)
+                break;
+        }
+
+        return await RepairAsync(trials[^1], lane, stop) is { } repaired ? [.. trials, repaired] : trials;
+    }
+
+    /// <summary>
+    /// Undoes the damage at which the candidate has exited, and reads all values, so that a refusal cannot destroy keys
+    /// unseen. Returns null if there is nothing to repair, or no base that could tell an old bug from a new one.
+    /// </summary>
+    public async Task<LifeTrial?> RepairAsync(LifeTrial last, LifeLane lane, CancellationToken stop) =>
+        last is { Candidate.Exit: not null, Base: not null, Life.CanBeRepaired: true }
+            ? await RunAsync(last.Life.Then("repair"), TrialKind.First, lane, stop)
+            : null;
+
     /// <summary>Checks the trials of a life's last steps. Returns those from which it may be extended.</summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
     {
         foreach (var trial in trials.Where(trial => trial.Differs))
             await DetectFixesAsync(trial.Life, lane, stop);
 
-        // A violation says more than the difference that led to it, so violations come first.
-        foreach (var ofViolations in (bool[])[true, false])
+        // A violation says more than the difference that led to it, so the worst harm is confirmed first.
+        var suspects = trials.SelectMany(trial => findings.Decide(trial.Life))
+            .Where(one => !one.Passes && IsBroken(one));
+        foreach (var life in suspects.OrderBy(one => one.Change.Rank).Select(one => one.Change.Life).ToList())
         {
-            for (var at = 0; at < trials.Count; at++)
-            {
-                if (await ConfirmAsync(trials[at], ofViolations, lane, stop) is not { } latest)
-                    return [.. trials.Take(at).TakeWhile(trial => !trial.Differs)];
-                trials[at] = latest;
-            }
+            await ConfirmAsync(life, IsBroken, lane, stop);
+            if (findings.Decide(life).Exists(one => IsBroken(one) && one.IsFirm))
+                return [.. trials.TakeWhile(trial => trial.Life.Depth < life.Depth && !trial.Differs)];
         }
 
-        // Only a finding needs its disks, and a real node has thousands of known violations.
-        foreach (var trial in trials)
+        // An unapproved change ends nothing, or the run after its approval would find further ones.
+        for (var at = 0; at < trials.Count; at++)
+            trials[at] = await ConfirmAsync(trials[at].Life, _ => true, lane, stop) ?? trials[at];
+
+        // Only a failure needs its disks, and a real node has thousands of known violations.
+        foreach (var trial in trials.Where(trial => !findings.Decide(trial.Life).Exists(report.IsProven)))
         {
             trial.Candidate.Files = [];
             trial.Base?.Files = [];
@@ -62,68 +98,110 @@ internal sealed class LifeReplays(LifeFindings findings, Action<LifeTrial> recor
         return trials;
     }
 
+    /// <summary>
+    /// Confirms in full the changes that were taken on trust, if the one that was confirmed for them has since passed.
+    /// </summary>
+    public async Task SettleAsync(LifeLane lane, CancellationToken stop)
+    {
+        var all = findings.DecideAll().Findings;
+        if (all.Exists(report.IsProven))
+            return;
+        _confirmed.Clear();
+        _repeated.Clear();
+        foreach (var life in all.Where(report.Fails).Select(one => one.Change.Life))
+            await ConfirmAsync(life, report.Fails, lane, stop);
+    }
+
+    private static bool IsBroken(LifeFinding finding) => finding.Change.Direction == Direction.Broken;
+
+    private bool NeedsReplay(LifeFinding finding)
+    {
+        var (entry, item) = (finding.Change.Entry, finding.Change.Item);
+        if (finding is not { Ruling: Ruling.NeedsReplay, ApprovedBy: null, Change.Direction: not Direction.New })
+            return false;
+        if (IsBroken(finding))
+            return !_confirmed.ContainsKey(entry);
+
+        // A change that passes is only reported, so one replay of one of its items is enough.
+        if (!finding.Passes && !_confirmed.ContainsKey(entry))
+            return true;
+        var key = (entry, finding.Passes ? null : item);
+        if (finding.Tally is { Trials: > 1 } tally && tally.Hits == tally.Trials)
+            _repeated[key] = true;
+        return !_repeated.ContainsKey(key) && (!finding.Passes || finding.Tally.Trials == 1);
+    }
+
     /// <summary>Tests whether the candidate fixes a listed bug that this life triggers, once for each bug.</summary>
     private async Task DetectFixesAsync(Life life, LifeLane lane, CancellationToken stop)
     {
         using var turn = await _confirming.TakeAsync(stop);
-        foreach (var issue in findings.Bugs.ListTriggered(life).Where(issue => _tried.Add(issue.Id)))
+        foreach (var issue in findings.Bugs.ListTriggered(life).Where(issue => _triedFixes.Add(issue.Id)))
         {
             foreach (var shortest in LifeBugs.ListShortest([issue]))
             {
-                await RunAsync(shortest, TrialKind.First, lane, stop);
-                while (!findings.Bugs.Gone.Contains(issue) && findings.DecideFix(issue, shortest) == Ruling.NeedsReplay)
+                await RunStepsAsync(shortest, after: -1, lane, stop);
+                while (!findings.Fixes.ContainsKey(issue.Id)
+                    && findings.DecideFix(issue, shortest) == Ruling.NeedsReplay)
                     await RunAsync(shortest, TrialKind.Replay, lane, stop);
             }
         }
     }
 
-    /// <summary>Returns the life's latest trial, or null if it fails or enough failures were already found.</summary>
+    /// <summary>Replays a life until the chosen findings are decided. Returns its last plain replay, if any.</summary>
     private async Task<LifeTrial?> ConfirmAsync(
-        LifeTrial trial, bool ofViolations, LifeLane lane, CancellationToken stop)
+        Life life, Func<LifeFinding, bool> isChosen, LifeLane lane, CancellationToken stop)
     {
-        var life = trial.Life;
-        if (List().TrueForAll(one => one.Ruling == Ruling.Passes))
-            return trial;
-        using var turn = await _confirming.TakeAsync(stop);
-        if (IsFull || List().Exists(one => one.Ruling != Ruling.Passes && _failed.ContainsKey(one.Change.Kind)))
+        if (!List().Any(one => NeedsReplay(one) || IsNewlyConfirmed(one)))
             return null;
-        for (var count = 0; ListOpen() is [_, ..] open; count++)
+        using var turn = await _confirming.TakeAsync(stop);
+        LifeTrial? latest = null;
+        for (var count = 0; !IsFull && !List().Any(one => IsBroken(one) && report.IsProven(one)); count++)
         {
+            if (List().Where(NeedsReplay).ToList() is not [_, ..] open)
+                break;
             if (count == 1)
                 progress($"confirming a difference after {life}");
-            var rests = count % 2 == 1 && open.Exists(one => one.IsExit);
+            var rests = count % 2 == 1 && open.Exists(one => one.Change.IsExit);
             var replay = await RunAsync(life, rests ? TrialKind.Rested : TrialKind.Replay, lane, stop);
-            trial = rests ? trial : replay;
+            latest = rests ? latest : replay;
         }
 
-        if (List().Find(one => one.Ruling == Ruling.Fails).Change is { } failed)
+        foreach (var failure in List().OrderBy(one => one.Change.Rank).ToList().Where(IsNewlyConfirmed))
         {
-            _failed[failed.Kind] = failed.IsViolation;
-            progress($"FAILED after {life}: {failed.Describe().Cause[(LifeChange.Protocol.Length + 2)..]}");
-            await ShrinkAsync(failed, lane, stop);
-            Proven?.Invoke(findings.Illustrate(failed));
-            return null;
+            await AnnounceAsync(failure, lane, stop);
+            if (IsBroken(failure))
+                break;
         }
 
-        _allowed.UnionWith(
-            List().Where(one => one.Ruling == Ruling.Allowed).Select(one => one.Change.Describe().Approval!));
-        return trial;
+        return latest;
 
-        List<(LifeChange Change, Ruling Ruling)> List() =>
-            findings.Decide(life).FindAll(one => one.Change.IsViolation || !ofViolations);
+        IEnumerable<LifeFinding> List() => findings.Decide(life).Where(isChosen);
 
-        List<LifeChange> ListOpen() => List() is var all && all.Exists(one => one.Ruling == Ruling.Fails) ? [] :
-        [
-            .. all.Where(
-                one => one.Ruling == Ruling.NeedsReplay && !_allowed.Contains(one.Change.Describe().Approval ?? ""))
-                .Select(one => one.Change),
-        ];
+        bool IsNewlyConfirmed(LifeFinding one) =>
+            one is { Passes: false, Ruling: Ruling.Fails } && !_confirmed.ContainsKey(one.Change.Entry);
     }
 
-    /// <summary>Tries a plainer cluster, then each step's removal, and then runs each step for the picture.</summary>
-    private async Task ShrinkAsync(LifeChange change, LifeLane lane, CancellationToken stop)
+    private async Task AnnounceAsync(LifeFinding failure, LifeLane lane, CancellationToken stop)
     {
-        var life = change.Trial.Life;
+        var (change, isBroken) = (failure.Change, IsBroken(failure));
+        _confirmed[change.Entry] = isBroken;
+        if (!report.Fails(failure))
+            return;
+
+        // A later life may still show that the refused input harms the base.
+        var label = isBroken ? "FAILED" : failure.MayBeSafer ? "changed" : "REVIEW";
+        progress($"{label} after {change.Life}: {ChangeText.Describe(change).Cause[LifeChange.Label("").Length..]}");
+        var life = change.IsViolation ? await ShrinkAsync(change, lane, stop) : change.Life;
+        foreach (var step in isBroken || _confirmed.Count <= MaxPictures ? life.ListPrefixes() : [])
+            await RunAsync(step, TrialKind.Example, lane, stop);
+        if (!failure.MayBeSafer)
+            Proven?.Invoke(report.Illustrate(change));
+    }
+
+    /// <summary>Tries a plainer cluster, and then the removal of each step.</summary>
+    private async Task<Life> ShrinkAsync(LifeChange change, LifeLane lane, CancellationToken stop)
+    {
+        var life = change.Life;
         for (var skipped = 0; life.ListPlainer().ElementAtOrDefault(skipped) is { } plainer;)
             skipped += await TryAsync(plainer) ? 0 : 1;
         for (var depth = life.Depth - 1; depth > 0; depth--)
@@ -134,15 +212,12 @@ internal sealed class LifeReplays(LifeFindings findings, Action<LifeTrial> recor
                 await TryAsync(shorter);
         }
 
-        foreach (var step in life.ListPrefixes())
-            await RunAsync(step, TrialKind.Example, lane, stop);
+        return life;
 
         async Task<bool> TryAsync(Life other)
         {
-            // In another life, the same violation may be an open bug's.
             var trial = await lane.RunAsync(other, TrialKind.Example, stop);
-            if (LifeFindings.FindAgain(change, trial) is not { } again || (trial.Base is null
-                && LifeBugs.Find(findings.Bugs.Open, other, again.Fact) is not null))
+            if (report.FindAgain(change, trial) is null)
                 return false;
             record(trial);
             life = other;

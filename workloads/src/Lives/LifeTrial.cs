@@ -4,9 +4,13 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <param name="Base">Null if there is no base, or if it lacks an earlier step.</param>
 internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candidate, TrialKind Kind = TrialKind.First)
 {
-    /// <summary>Whether only the candidate crashed on damage. Without damage, any exit is a violation.</summary>
-    public bool HasNewCrashOnDamage => Life.IsDamaged && Candidate.HasCrashed && Base is { HasCrashed: false };
-
     public bool Differs => Base is { } old && old != Candidate
-        && LifeOutcome.Fields.Any(name => !old[name].SetEquals(Candidate[name]));
+        && (old.HasCrashed != Candidate.HasCrashed
+            || LifeOutcome.Fields.Any(name => !old[name].SetEquals(Candidate[name])));
+
+    /// <summary>What did not happen in a step that has missed its aim, or null. A new crash counts anyway.</summary>
+    public string? Missed => Candidate.HasCrashed && Base is { HasCrashed: false }
+        ? null
+        : Candidate[LifeOutcome.Missed].Concat(Base?[LifeOutcome.Missed] ?? Candidate[LifeOutcome.Missed])
+            .FirstOrDefault();
 }

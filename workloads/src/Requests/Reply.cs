@@ -43,6 +43,9 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
         var text => $"{text}".StartsWith("not sent: ", StringComparison.Ordinal),
     };
 
+    /// <summary>Whether the error says that the build lacks the operation, or a flag of its start.</summary>
+    public bool IsUnsupported => IsError && Unsupported.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
+
     public string Code => (Raw as JsonObject)?[ReplyJson.Error] switch
     {
         JsonObject error => $"{error["__type"] ?? error[nameof(Code)]}".Split('#')[^1],
@@ -56,6 +59,13 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     [GeneratedRegex("deadline|timed? ?out|cancel|leader|exhausted|retry|dropped", RegexOptions.IgnoreCase, 60_000)]
     private static partial Regex Overload { get; }
+
+    [GeneratedRegex(
+        @"\b(unsupported|unknown) command\b|UnknownOperationException|flag provided but not defined"
+            + @"|""(Unimplemented|NotImplemented|InvalidAction|unsupported operation)""",
+        RegexOptions.ExplicitCapture,
+        60_000)]
+    private static partial Regex Unsupported { get; }
 
     public static Reply CreateLost(Request sent, string reason) => new(sent, Raw: null, Value: null) { Loss = reason };
 

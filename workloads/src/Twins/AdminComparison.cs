@@ -96,11 +96,12 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private static bool ChangesState(Reply reply) =>
         !AdminRow.IsCall(reply.Sent) || (!AdminRow.IsRead(reply.Sent) && !reply.IsError);
 
-    /// <summary>
-    /// Checks whether a state change succeeded on only one build, which makes later differences meaningless.
-    /// </summary>
-    private static bool Diverges(Suspect suspect) =>
-        !AdminRow.IsRead(suspect.Actual.Sent) && suspect.Expected.IsSuccess != suspect.Actual.IsSuccess;
+    /// <summary>Checks whether a change of state succeeded on only one build.</summary>
+    private static bool Diverges(Suspect suspect) => suspect.Forks && !AdminRow.IsRead(suspect.Actual.Sent);
+
+    /// <summary>Names the input of a lost or a new guard, since each needs its own approval; otherwise null.</summary>
+    private static string? NameInput(Suspect suspect) =>
+        suspect.Direction is Direction.Looser or Direction.Stricter ? ReplyChange.NameInput(suspect) : null;
 
     private static bool Repeats(Suspect suspect, Trial trial, int at) => (trial.Differs(at) || trial.EndsBoth(at))
         && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom
@@ -113,9 +114,12 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// Checks whether a difference is a duplicate: reported differences of the same kind already cover its changed
     /// fields.
     /// </summary>
-    private bool IsFound(Suspect suspect) =>
-        _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind).ToList() is [_, ..] same
-        && (suspect.Expected.IsSuccess != suspect.Actual.IsSuccess || SuspectList.CoverAllFields(same, suspect));
+    private bool IsFound(Suspect suspect) => ListSameKind(suspect) is [_, ..] same && (suspect.Forks
+        ? same.Exists(one => NameInput(one) == NameInput(suspect))
+        : SuspectList.CoverAllFields(same, suspect));
+
+    private List<Suspect> ListSameKind(Suspect suspect) =>
+        [.. _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind)];
 
     private IEnumerable<string> ListOddLines(int minClusters) =>
         Logs.Baseline.Except(Logs.Candidate, minClusters).Select(kind => $"Only the base logs: {kind}").Concat(
@@ -133,6 +137,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
                 || exit.Signature != trial.Baseline[^1].Exit?.Signature));
     }
 
+    /// <summary>Sends one sequence, and repeats it on new clusters until its differences are decided.</summary>
     private async Task<Trial> CompareAsync(Lifecycle lifecycle, CancellationToken stop)
     {
         var trial = await pair.SendOrRecallAsync(lifecycle.Sequence, Logs, stop);
@@ -145,23 +150,28 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             return trial;
         }
 
-        var hasOddLines = !_oddLines.IsSupersetOf(ListOddLines(minClusters: 1));
-        var isOpen = hasOddLines || ListSuspects(trial) is not [] || trial.Baseline[^1] is { IsLost: true, Exit: null };
-        for (List<Trial> earlier = []; isOpen && earlier.Count + 1 < MaxTrials;)
+        // A kind of log line is named only if two clusters have it, and the base may time out by chance.
+        var hasNewLogLines = !_oddLines.IsSupersetOf(ListOddLines(minClusters: 1));
+        var hasBaseTimedOut = trial.Baseline[^1] is { IsLost: true, Exit: null };
+        var needsRepeat = hasNewLogLines || hasBaseTimedOut || ListSuspects(trial) is not [];
+        for (List<Trial> earlier = []; needsRepeat && earlier.Count + 1 < MaxTrials;)
         {
             var (last, first) = (trial, ListSuspects(trial).FirstOrDefault());
             Progress($"admin: repeating {lifecycle.Name} on new clusters{(first is null ? "" : $": {first.Symptom}")}");
             earlier.Add(last);
             trial = await pair.SendAsync(lifecycle.Sequence, stop);
+
+            // A difference that two trials have shown is worth its own replays. It fails if those confirm it.
             var byRepeat = ListSuspects(trial).ToLookup(one => earlier.Exists(old => Repeats(one, old, one.At)));
-            var distinct = byRepeat[true]
-                .DistinctBy(one => (one.Kind, string.Concat(one.Changes.Select(change => change.Field))));
-            await ConfirmAsync([.. distinct], stop);
+            await ConfirmAsync([.. byRepeat[true]], stop);
+
+            // The last trial may have ended before the place of a difference that only this one shows.
+            var endedEarly = last.Baseline[^1].IsLost || ListSuspects(last).Exists(Diverges);
+            var hasUnrepeated = endedEarly && byRepeat[false].Any(one => !IsFound(one));
 
             // One clean trial does not clear a difference, unless the base has then given the candidate's reply.
-            isOpen = (byRepeat[false].Any(one => !IsFound(one))
-                && (last.Baseline[^1].IsLost || ListSuspects(last).Exists(Diverges)))
-                || ListSuspects(last).Exists(one => !trial.Differs(one.At) && !Varies(one, trial, one.At));
+            var hasVanished = ListSuspects(last).Exists(one => !trial.Differs(one.At) && !Varies(one, trial, one.At));
+            needsRepeat = hasUnrepeated || hasVanished;
         }
 
         _oddLines.UnionWith(ListOddLines(minClusters: 1));
@@ -189,29 +199,54 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     {
         foreach (var suspect in trial.Findings.Select(at => new Suspect(trial, at)))
         {
-            if (Judge.Corrected.FindFixed(suspect) is not { } id || _corrected.ContainsKey(id))
-                continue;
-            var rows = trial.Sequence.Requests.Take(suspect.At + 1)
-                .Where((_, at) => at == suspect.At || ChangesState(trial.Baseline[at]));
-            _corrected[id] = Judge.Describe(suspect with { Opinion = new() { Fixes = id } }, again: null) with
-            {
-                Requests = [.. PasteText.Format(trial.Sequence with { Requests = [.. rows] })],
-                Reproduction = null,
-            };
+            if (Judge.Corrected.FindFixed(suspect) is { } id && !_corrected.ContainsKey(id))
+                _corrected[id] = DescribeUnshrunk(suspect with { Opinion = new() { Fixes = id } });
         }
+    }
+
+    /// <summary>Describes a difference by the requests before it that changed state.</summary>
+    private TwinDifference DescribeUnshrunk(Suspect suspect)
+    {
+        var rows = suspect.Sequence.Requests.Take(suspect.At + 1)
+            .Where((_, at) => at == suspect.At || ChangesState(suspect.Trial.Baseline[at]));
+        return Judge.Describe(suspect, again: null) with
+        {
+            Requests = [.. PasteText.Format(suspect.Sequence with { Requests = [.. rows] })],
+            Reproduction = null,
+        };
     }
 
     /// <summary>
     /// Confirms suspected differences by replay. The first attempt repeats only the earlier requests that changed
     /// state; the second repeats them all.
     /// </summary>
-    private async Task ConfirmAsync(List<Suspect> suspects, CancellationToken stop)
+    private async Task ConfirmAsync(List<Suspect> repeated, CancellationToken stop)
     {
-        if (suspects is not [{ Trial: var trial }, ..])
+        if (repeated is not [{ Trial: var trial }, ..])
             return;
-        await ReplayAsync(suspects, at => ChangesState(trial.Baseline[at]), stop);
-        var open = await ReplayAsync(suspects.FindAll(one => !IsFound(one)), _ => true, stop);
+        await AddUnreplayedAsync(repeated, stop);
+        await ReplayAsync(ListOpen(), at => ChangesState(trial.Baseline[at]), stop);
+        var open = await ReplayAsync(ListOpen(), _ => true, stop);
         _unconfirmed.AddRange(open.Select(one => $"{one.Cause}, in too few replays to be sure"));
+        await AddUnreplayedAsync(repeated, stop);
+
+        List<Suspect> ListOpen() =>
+        [
+            .. repeated.Where(one => !IsFound(one))
+                .DistinctBy(one => (one.Kind, string.Concat(one.Changes.Select(change => change.Field)))),
+        ];
+    }
+
+    /// <summary>Adds what needs no replay: new calls, approved changes, and more inputs of a confirmed guard.</summary>
+    private async Task AddUnreplayedAsync(List<Suspect> repeated, CancellationToken stop)
+    {
+        foreach (var suspect in repeated.Where(one => !IsFound(one)))
+        {
+            var difference = DescribeUnshrunk(suspect with { Opinion = await Judge.AssessAsync(suspect, stop) });
+            if (difference.Direction == Direction.New || Judge.IsApproved(difference)
+                || (NameInput(suspect) is not null && ListSameKind(suspect) is not []))
+                _found.Add((suspect, difference));
+        }
     }
 
     /// <summary>Returns the differences that have recurred, but neither often enough nor on the base.</summary>
@@ -262,6 +297,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             {
                 Requests = [.. PasteText.Format(shrunk.Sequence.Without(row => row == Pause))],
                 Wrong = whole.Wrong,
+                Items = whole.Items,
                 Approval = whole.Approval,
             }));
         }

@@ -25,6 +25,9 @@ internal sealed class DifferenceJudge
     /// <summary>Whether a difference fails the comparison, with the approvals taken into account.</summary>
     public Predicate<TwinDifference> Fails { get; init; } = _ => true;
 
+    /// <summary>Whether a line of the approved changes covers a difference, so that it needs no replay.</summary>
+    public Predicate<TwinDifference> IsApproved { get; init; } = _ => false;
+
     /// <summary>A callback for the first failure that replays confirm, invoked on any thread.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
@@ -59,8 +62,8 @@ internal sealed class DifferenceJudge
         if (!suspect.Changes.Any(change => change.IsOfId))
             (old, now) = (ReplyFilter.EraseIds(old), ReplyFilter.EraseIds(now));
         var (expected, actual) = TwinDifference.Excerpt(old, now);
-        var approved = again?.Matches(suspect.Actual) == false ? DescribeVarying(suspect, again) : now;
-        var line = ApprovedChanges.FormatLine(suspect.ApprovedCause, old, approved, suspect.Cause);
+        var isBroken = suspect.Actual.IsLost || suspect.Opinion.Returns is not null;
+        var line = isBroken ? null : ReplyChange.CreateLine(suspect, again);
         return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], name, expected, actual)
         {
             Wrong = suspect.Opinion.Wrong,
@@ -70,7 +73,10 @@ internal sealed class DifferenceJudge
             Like = suspect.Like,
             Inside = suspect.Actual.Sent.Inside,
             SharedExit = suspect.EndsBoth ? KnownExits.FormatSignature(suspect.Actual.Exit!) : null,
-            Approval = suspect.Actual.IsLost || suspect.Opinion.Returns is not null ? null : line,
+            Direction = line?.Direction ?? Direction.Broken,
+            Subject = line?.Subject,
+            Items = line?.Items ?? [],
+            Approval = line is null or { Direction: Direction.New } ? null : $"{line}",
             Reproduction = suspect.Opinion is { ConfirmedBy: null, Fixes: null }
                 ? Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Baseline, suspect.Trial.Candidate)
                 : Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Candidate, suspect.Trial.Baseline),
@@ -114,6 +120,7 @@ internal sealed class DifferenceJudge
             var lines = sequence is null ? [] : PasteText.Format(sequence);
             var difference = new TwinDifference(cause, [.. lines], "exit", "none like it", exit.ShortText)
             {
+                Direction = Direction.Broken,
                 Wrong = "no request may end a node, even if no replay repeats that",
             };
             report = report with { Differences = report.Differences.Add(difference) };
@@ -159,18 +166,6 @@ internal sealed class DifferenceJudge
             && Enumerable.Range(0, suspect.At + 1).All(at => Agrees(redis[at], side[at]));
     }
 
-    /// <summary>
-    /// Describes a nondeterministic reply for the user to approve. Names the varying fields if there are several, so
-    /// that the approval covers no others.
-    /// </summary>
-    private static string DescribeVarying(Suspect suspect, Reply again)
-    {
-        var others = FieldChange.List(suspect.Expected.Value, again.Value).Select(one => one.Field);
-        var fields = suspect.Changes.Select(one => one.Field).Intersect(others, StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal).ToList();
-        return fields.Count > 1 ? $"(varies) in {string.Join(", ", fields)}" : "(varies)";
-    }
-
     private string? FindOpenBug(NodeError exit) => KnownExits.FindSimilar(exit, Known);
 
     private static TwinDifference DescribeHang(Suspect hang, string side) => new(
@@ -180,6 +175,7 @@ internal sealed class DifferenceJudge
         TwinDifference.Shorten(hang.Expected.Text),
         hang.Actual.Text)
     {
+        Direction = Direction.Broken,
         Wrong = "it timed out twice in a row while the other answered, even if a new node does not repeat that",
     };
 

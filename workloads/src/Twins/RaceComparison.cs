@@ -78,12 +78,21 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
         var lines = PasteText.Format(race).ToList();
         lines.Insert(lines.Count - 1, "# twice at the same moment (no single reply is right):");
         var (old, now) = TwinDifference.Excerpt(string.Join("; or ", usual), outcome);
+        var line = ApprovalLine.Create(
+            Direction.Changed,
+            $"{race.Table.Protocol} {row.Operation}",
+            [$"beside itself, gains the outcome {TwinDifference.Shorten(outcome)}"],
+            $"{race.Table.Protocol}: {row.Name}",
+            old: "never");
         Differences.Add(new(cause, [.. lines], row.Operation, old, now)
         {
             Wrong = IsServerError(outcome) && !usual.Any(IsServerError)
                 ? "a healthy node reports an error of its own"
                 : null,
-            Approval = ApprovedChanges.FormatLine(cause, "never", outcome, cause),
+            Direction = line.Direction,
+            Subject = line.Subject,
+            Items = line.Items,
+            Approval = $"{line}",
         });
 
         static bool IsServerError(string text) => text.Contains("error 500", StringComparison.Ordinal);

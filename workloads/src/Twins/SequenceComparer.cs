@@ -104,7 +104,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
 
             // Later differences are meaningless once only one build has executed a request.
             if (await suspects.ExamineAsync(suspect, stop) == ReplayResult.NotRepeated
-                || suspect.Expected.IsError != suspect.Actual.IsError || suspect.Actual.IsLost)
+                || suspect.Forks || suspect.Actual.IsLost)
                 break;
         }
 

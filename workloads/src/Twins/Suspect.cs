@@ -1,4 +1,7 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -30,42 +33,43 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public string Symptom => Trial.NameSymptom(At);
 
-    /// <summary>
-    /// The key for grouping differences: the symptom, plus the removed and added words of a reworded error.
-    /// </summary>
-    public string Kind => Symptom == Trial.Reworded
-        ? $"{Symptom}: {Subtract(Expected, Actual)} > {Subtract(Actual, Expected)}"
-        : Symptom;
+    /// <summary>What the difference means, before any model is asked. No request may end or stall a node.</summary>
+    public Direction Direction => Actual.IsLost ? Direction.Broken : Directions.Decide(End(Expected), End(Actual));
 
-    /// <summary>
-    /// A text for grouping requests whose error changed in the same way; null if the candidate returned no error.
-    /// </summary>
-    public string? ErrorChange => !Actual.IsError ? null : $"{Sequence.Table.Protocol}: " + (Expected.IsError
-        ? $"{Expected.Code} {Subtract(Expected, Actual)} > {Actual.Code} {Subtract(Actual, Expected)}"
-        : Actual.Text);
+    /// <summary>The words that differ between the two errors.</summary>
+    public string Words => Rewording.Describe(Expected.Text, Actual.Text, RequestText);
+
+    /// <summary>The error of the build that refuses, without what varies with the request.</summary>
+    public string Guard => Rewording.Generalize(
+        ReplyJson.Format(((Actual.IsError ? Actual : Expected).Value as JsonObject)?[ReplyJson.Error]), RequestText);
+
+    /// <summary>What makes differences one change: a rewording in any operation, or else a symptom.</summary>
+    public string Kind => Direction switch
+    {
+        Direction.Reworded when Actual.IsServerError == Expected.IsServerError => $"{Trial.Reworded}: {Words}",
+        Direction.Looser or Direction.Stricter => $"{Symptom}: {Guard}",
+        _ => Symptom,
+    };
+
+    /// <summary>Whether only one build has carried out the request, so that later replies must differ.</summary>
+    public bool Forks => Expected.IsSuccess != Actual.IsSuccess;
 
     public bool EndsBoth => Trial.EndsBoth(At);
 
     /// <summary>
     /// The description of the difference in the report: protocol, symptom, triggering operation and topology.
     /// </summary>
-    public string Cause => Writer == Actual.Sent.Operation
-        ? $"{Sequence.Table.Protocol}: {Symptom}{Sequence.Route.Description}"
-        : ApprovedCause;
-
-    /// <summary>
-    /// The description whose hash identifies this difference when a user approves it. Changing the text invalidates
-    /// stored approvals.
-    /// </summary>
-    public string ApprovedCause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
+    public string Cause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
     {
-        _ when Sequence.Table.Protocol == RequestTable.Admin => Symptom,
+        _ when Sequence.Table.Protocol == RequestTable.Admin || Writer == Actual.Sent.Operation => Symptom,
         (not null, _) => $"{Writer} leaves other contents",
         (_, not null) => $"{Symptom} after {Previous}",
         _ => Symptom,
     } + Sequence.Route.Description;
 
     public string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
+
+    private string RequestText => $"{Actual.Sent.Operation} {Actual.Sent.Arguments}";
 
     /// <summary>Checks whether another difference probably has the same cause.</summary>
     public bool Explains(Suspect other)
@@ -117,9 +121,6 @@ internal sealed record Suspect(Trial Trial, int At)
             + (words is null ? row.Arguments : string.Join(' ', words.Select(word => words.IndexOf(word))));
     }
 
-    private static string Subtract(Reply one, Reply other) =>
-        string.Join(' ', ListWords(one).Except(ListWords(other), StringComparer.Ordinal));
-
-    private static IEnumerable<string> ListWords(Reply reply) =>
-        reply.Text.Split(' ', '"', '\'', ':', ',').Where(word => word.All(char.IsAsciiLetter));
+    private static Ending End(Reply reply) =>
+        reply.IsUnsupported ? Ending.Lacks : reply.IsError ? Ending.Refuses : Ending.Accepts;
 }

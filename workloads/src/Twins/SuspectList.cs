@@ -24,7 +24,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     private readonly FixFinder _fixes = new(pair, judge, isReversed: false);
     private readonly FixFinder _returns = new(pair, judge, isReversed: true);
 
-    /// <summary>The operations that were grouped under the example of each <see cref="Suspect.ErrorChange"/>.</summary>
+    /// <summary>The operations that were grouped under each <see cref="NameError"/>.</summary>
     private readonly HashSet<(string? Change, string Operation)> _grouped = [];
 
     /// <summary>
@@ -45,7 +45,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             return ReplayResult.Repeated;
         if (IsGrouped(suspect))
         {
-            _grouped.Add((suspect.ErrorChange, suspect.Actual.Sent.Operation));
+            _grouped.Add((NameError(suspect), suspect.Actual.Sent.Operation));
             return ReplayResult.Repeated;
         }
 
@@ -81,7 +81,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         foreach (var suspect in _reported.OrderBy(one => (one.Opinion.Returns is null, one.Opinion.Wrong is null)))
         {
             var same = confirmed.FindAll(one =>
-                (one.Writer ?? one.Kind, one.ApprovedCause) == (suspect.Writer ?? suspect.Kind, suspect.ApprovedCause));
+                (one.Writer ?? one.Kind, one.Cause) == (suspect.Writer ?? suspect.Kind, suspect.Cause));
             if (IsCovered(suspect, same) || IsReturnShown(suspect, confirmed))
                 continue;
             var result = await pair.ReplayAsync(suspect, CountHits(suspect), stop);
@@ -112,6 +112,10 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     public static bool CoverAllFields(IEnumerable<Suspect> examples, Suspect suspect) =>
         !suspect.Changes.Select(change => change.Field)
             .Except(examples.SelectMany(one => one.Changes, (_, change) => change.Field), StringComparer.Ordinal).Any();
+
+    /// <summary>Names the candidate's error, or how it was reworded, in any operation; null if it has none.</summary>
+    private static string? NameError(Suspect suspect) => !suspect.Actual.IsError ? null
+        : $"{suspect.Sequence.Table.Protocol}: {(suspect.Expected.IsError ? suspect.Words : suspect.Actual.Text)}";
 
     private static int CountHits(Suspect suspect) =>
         VerdictTable.Find(suspect.Actual.IsLost ? Observation.LostReply : Observation.Reply).Hits;
@@ -159,15 +163,15 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     /// Checks whether a changed error reply was already reported, and so needs no shrinking. A tolerated earlier report
     /// does not cover newly failing requests, or errors that the model rejects.
     /// </summary>
-    private bool IsGrouped(Suspect suspect) => suspect.ErrorChange is { } change && _reported.Exists(one =>
-        one.ErrorChange == change && one.Opinion.Fixes is null
+    private bool IsGrouped(Suspect suspect) => NameError(suspect) is { } change && _reported.Exists(one =>
+        NameError(one) == change && one.Opinion.Fixes is null
         && ((one.Opinion.Wrong is not null && judge.Fails(judge.Describe(one, again: null)))
             || (suspect.Expected.IsError && one.Actual.IsServerError == suspect.Actual.IsServerError
                 && CoverAllFields([one], suspect) && ModelOpinion.Assess(suspect, judge.Known, judge.Listed).Wrong is null)));
 
     private ImmutableArray<string> ListGrouped(Suspect example) =>
     [
-        .. _grouped.Where(one => one.Change == example.ErrorChange && one.Operation != example.Actual.Sent.Operation)
+        .. _grouped.Where(one => one.Change == NameError(example) && one.Operation != example.Actual.Sent.Operation)
             .Select(one => one.Operation).Order(StringComparer.Ordinal),
     ];
 

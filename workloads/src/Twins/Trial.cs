@@ -47,10 +47,12 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
             return $"{request.Inside ?? request.Operation} {(EndsBoth(at) ? "ends both nodes" : "gets no answer")}";
         if (other.IsServerError && !one.IsServerError)
             return $"{request.Operation} gets a server error";
+        if (one.IsUnsupported && !other.IsUnsupported)
+            return $"{request.Operation} is new";
         if (one.IsError != other.IsError)
             return $"{request.Operation} is {(other.IsError ? "refused" : "accepted")}";
         if (one.IsError)
-            return ReadCode(one) == ReadCode(other) ? Reworded : $"{request.Operation} gets another error";
+            return Reworded;
         var path = string.Join('.', Locate(one.Value, other.Value).Take(2));
         return $"{request.Operation} answers differently{(path is "" ? "" : $" in {path}")}";
     }

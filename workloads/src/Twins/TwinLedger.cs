@@ -119,7 +119,7 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
         $"{suspect.Sequence.Table.Protocol}: a reply to {suspect.Actual.Sent.Name}";
 
     private static string Describe(Suspect suspect, string when) =>
-        $"{suspect.Cause}, {when}: {ApprovedChanges.FormatChange(suspect.Expected.Text, suspect.Actual.Text)}";
+        $"{suspect.Cause}, {when}: {TwinDifference.FormatChange(suspect.Expected.Text, suspect.Actual.Text)}";
 
     private static bool IsReadBack(Reply reply) => reply is { IsError: false, IsLost: false }
         && reply.Text.Contains(RequestTable.Marker, StringComparison.Ordinal)

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Workloads.Verdicts;
 
-/// <summary>What the known issues and the approved changes say about an observation.</summary>
+/// <summary>What the known issues say about an observation.</summary>
 internal enum Listing
 {
     None,
@@ -13,10 +13,4 @@ internal enum Listing
 
     /// <summary>A bug that is recorded as fixed lists it.</summary>
     Fixed,
-
-    /// <summary>It follows from the fix of a bug that the base shows in the same life.</summary>
-    OfFix,
-
-    /// <summary>It is approved, or is a change that needs no approval.</summary>
-    Approved,
 }

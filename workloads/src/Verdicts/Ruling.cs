@@ -5,9 +5,6 @@ internal enum Ruling
 {
     Passes,
 
-    /// <summary>The change is confirmed, and is reported without failing.</summary>
-    Allowed,
-
     /// <summary>The test must be repeated. If it cannot be, the result is unknown.</summary>
     NeedsReplay,
 

@@ -25,16 +25,17 @@ internal static class FakeBuilds
         var issues = KnownIssueFile.ShippedIssues.Where(issue => issue.Id == listed).ToList();
         var bugs = isRecorded ? new LifeBugs([], issues) : new LifeBugs(issues, []);
         var empty = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
-        using var log = folder is null ? null : new LifeLog(folder, empty, bugs, approved: null);
+        var approvals = new ApprovedChanges("approved.txt", approved);
+        using var log = folder is null ? null : new LifeLog(folder, empty, bugs, approvals.Lines);
         var comparison = new LifeComparison([lane], bugs, TimeProvider.System)
         {
             Log = log,
             Budget = TimeSpan.FromHours(1),
             LastTier = isRecorded ? 0 : 1,
             MayOverrun = true,
-            Approved = new("approved.txt", approved),
+            Approvals = approvals.Lines,
         };
-        return comparison.Approved.ApplyTo(await comparison.RunAsync(empty, CancellationToken.None));
+        return approvals.ApplyTo(await comparison.RunAsync(empty, CancellationToken.None));
     }
 
     public sealed class FakeRunner(Build build) : ILifeRunner

@@ -64,7 +64,7 @@ internal sealed class LifeComparisonTests
     {
         var life = Life.Parse(steps);
 
-        Assert.That(LifeChange.ListDifferences(new(life, Observe("early"), Observe("late"))), Is.Empty);
+        Assert.That(new LifeTrial(life, Observe("early"), Observe("late")).Differs, Is.False);
 
         LifeOutcome Observe(string text) => new LifeOutcome().Add(racing, text)
             .Add(name ?? LifeOutcome.Status, fact ?? LifeOutcome.Runs).Complete(life);
@@ -260,21 +260,6 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
-    public async Task Accepted_damage_needs_one_approval_for_each_reason_of_refusal()
-    {
-        Build strict = (life, _, outcome) => life.Fault?.Step.Verb is "edit" or "old"
-            ? outcome.Add(LifeOutcome.Status, $"exits: {life.Fault.Step.Verb}")
-            : outcome;
-
-        var lines = (await CompareAsync(strict, Correct)).Differences.Select(one => one.Approval).ToList();
-
-        Assert.That(lines, Has.Count.EqualTo(2));
-        Assert.That((await CompareAsync(strict, Correct, approved: lines[0]!)).Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That((await CompareAsync(strict, Correct, approved: string.Join('\n', lines)))
-            .Verdict, Is.EqualTo(Verdict.Valid));
-    }
-
-    [Test]
     public async Task A_lost_guard_is_shown_with_the_refusal_of_the_base()
     {
         var report = await CompareAsync(Refuse, Correct);
@@ -316,7 +301,7 @@ internal sealed class LifeComparisonTests
         var report = await CompareAsync(
             Correct, (life, earlier, outcome) => epoch(life, earlier, reworded(life, earlier, outcome)));
 
-        Assert.That(report.Differences.Select(report.Label), Is.EqualTo(["changed", "failed"]));
+        Assert.That(report.Differences.Select(report.Label), Is.EqualTo(["changed", "review"]));
     }
 
     [TestCase(false, false, ExpectedResult = Verdict.Valid)]

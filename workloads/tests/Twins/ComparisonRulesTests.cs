@@ -36,8 +36,8 @@ internal sealed class ComparisonRulesTests
     private static readonly DifferenceJudge Shipped = new() { Listed = KnownIssueFile.ReadShipped() };
 
     [TestCase(1, true, ExpectedResult = "fixes U-20")]
-    [TestCase(1, false, ExpectedResult = "failed")]
-    [TestCase(3, true, ExpectedResult = "failed")]
+    [TestCase(1, false, ExpectedResult = "review")]
+    [TestCase(3, true, ExpectedResult = "review")]
     public async Task<string> A_listed_wrong_answer_that_becomes_right_needs_no_approval(long count, bool isListed)
     {
         var report = await CompareAsync(CountTwice(2), CountTwice(count), isListed ? Shipped : new());

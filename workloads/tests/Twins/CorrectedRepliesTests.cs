@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
 using Microsoft.Extensions.Time.Testing;
@@ -31,8 +32,8 @@ internal sealed class CorrectedRepliesTests
 
     [TestCase("U-55", Incapable, Empty, Capable, ExpectedResult = "fixes U-55")]
     [TestCase("U-55", Empty, Capable, Capable, ExpectedResult = "wrong, fixes U-55")]
-    [TestCase("U-55", Incapable, Empty, Incapable, ExpectedResult = "failed, fixes U-55")]
-    [TestCase("U-68", Incapable, Empty, Capable, ExpectedResult = "failed")]
+    [TestCase("U-55", Incapable, Empty, Incapable, ExpectedResult = "review, fixes U-55")]
+    [TestCase("U-68", Incapable, Empty, Capable, ExpectedResult = "review")]
     public async Task<string> A_fix_may_change_only_the_replies_that_its_entry_names(
         string id, string disabled, string withoutPath, string usual)
     {
@@ -44,7 +45,7 @@ internal sealed class CorrectedRepliesTests
         var report = await new AdminComparison(pair, reader.Tables[0], time) { Judge = judge }
             .RunAsync(new("old", "new", 1), TimeSpan.Zero, CancellationToken.None);
 
-        return string.Join(", ", report.Differences.Select(one => one.MayBeIntended ? report.Label(one) : "wrong"));
+        return string.Join(", ", report.Differences.Select(one => one.Wrong is null ? report.Label(one) : "wrong"));
     }
 
     [TestCase("U-68", "lone, bootstrap, restart", "epoch 0", "epoch 1", ExpectedResult = true)]
@@ -60,7 +61,8 @@ internal sealed class CorrectedRepliesTests
     {
         var bugs = new LifeBugs([], [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == id)]);
 
-        return bugs.IsCorrected(LifeChange.ListDifferences(new(Life.Parse(life), Report(old), Report(now))).Single());
+        return StepComparison.List(new(Life.Parse(life), Report(old), Report(now)), keysBefore: null, [], bugs)
+            .TrueForAll(change => change.Fixes == id);
 
         static LifeOutcome Report(string fact) => new LifeOutcome().Add(LifeOutcome.Report, $"GetCapability: {fact}");
     }

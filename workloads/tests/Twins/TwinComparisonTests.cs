@@ -174,7 +174,7 @@ internal sealed class TwinComparisonTests
     public async Task<Verdict> The_printed_line_approves_that_change_and_no_other(string later)
     {
         var first = await CompareAsync(new SetStore(), new SetStore { Info = _ => "new" });
-        var printed = (first with { AllowsChanges = false }).ListDetails().Last();
+        var printed = (first with { AllowsChanges = false }).ListDetails().SkipLast(2).Last();
         var second = await CompareAsync(new SetStore(), new SetStore { Info = _ => later });
 
         Assert.That(first.FormatHeadline(), Does.StartWith("CHANGED"));
@@ -210,7 +210,7 @@ internal sealed class TwinComparisonTests
     {
         var report = await CompareAsync(
             new SetStore { Error = name => name is "INFO" or "PING" ? "ERR no" : null },
-            new SetStore { Error = name => name is "INFO" or "PING" ? $"ERR no {quote}{name}{quote}" : null });
+            new SetStore { Error = name => name is "INFO" or "PING" ? $"ERR no {quote}{name}S{quote}" : null });
 
         Assert.That(report.Differences.Select(one => one.Operation), Is.EquivalentTo(["INFO", "PING"]));
     }

@@ -29,19 +29,8 @@ internal sealed class VerdictTableTests
             VerdictTable.Decide(observation, tally, listing) switch
             {
                 Ruling.NeedsReplay => Settle(observation, tally.Add(isHit: false, isBaseHit: false), listing),
-                Ruling.Allowed => Ruling.Passes,
                 var ruling => ruling,
             };
-    }
-
-    [Test]
-    public void No_approval_changes_the_verdict_on_a_violation()
-    {
-        var violations = Draw(seed: 2).Where(one => VerdictTable.Find(one.Observation).IsViolation).ToList();
-
-        Assert.That(
-            violations.Select(one => VerdictTable.Decide(one.Observation, one.Tally, Listing.Approved)),
-            Is.EqualTo(violations.Select(one => VerdictTable.Decide(one.Observation, one.Tally, Listing.None))));
     }
 
     [Test]
@@ -59,7 +48,6 @@ internal sealed class VerdictTableTests
     [TestCase(Observation.StepChange, 7, 2, 0, Listing.None, Ruling.NeedsReplay)]
     [TestCase(Observation.StepChange, 40, 3, 0, Listing.None, Ruling.Unknown)]
     [TestCase(Observation.StepChange, 20, 7, 0, Listing.None, Ruling.Fails)]
-    [TestCase(Observation.StepChange, 7, 7, 0, Listing.Approved, Ruling.Allowed)]
     public void The_counts_decide(
         Observation observation, int trials, int hits, int baseHits, Listing listing, Ruling ruling) =>
         Assert.That(VerdictTable.Decide(observation, new(trials, hits, baseHits), listing), Is.EqualTo(ruling));

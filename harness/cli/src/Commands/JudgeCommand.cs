@@ -3,7 +3,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Options;
-using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -31,18 +32,21 @@ internal static class JudgeCommand
             + $"A file {LifeLog.FileName}, or the folder of twins, has its lives decided again.");
         var (archive, known, verbose) =
             (new ArchiveOption(), new KnownIssueOptions(), ClusterOptions.CreateVerboseOption());
-        var command = new Command("judge", Summary) { directory, archive, verbose };
+        var approvals = new ApprovalsOption("For lives, the approved changes to apply. [default: the stored ones]");
+        var command = new Command("judge", Summary) { directory, archive, verbose, approvals };
         foreach (var option in known.All)
             command.Add(option);
         command.SetAction(async (parsed, cancel) =>
         {
             var folder = new RunFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(parsed.GetRequiredValue(directory))));
-            if (FindLives(folder.Root) is { } log)
+            if (HasLives(folder.Root))
             {
-                var isChosen = known.All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option));
-                return JudgeLives(log, isChosen ? known.Read(parsed) : null, parsed.InvocationConfiguration.Output);
+                var stored = StoredComparison.Read(folder.Root, known.ReadForLives(parsed), approvals.Read(parsed));
+                return Print(stored.Decide(), parsed.InvocationConfiguration.Output);
             }
 
+            if (ProjectOptions.IsOnCommandLine(parsed, approvals))
+                throw new BadInputException($"{approvals.Name} is for lives: leave it out for a run.");
             if (NewCauses.IsCampaign(folder.Root))
             {
                 return known.All.FirstOrDefault(option => ProjectOptions.IsOnCommandLine(parsed, option)) is { } given
@@ -73,15 +77,11 @@ internal static class JudgeCommand
         return command;
     }
 
-    private static string? FindLives(string path) =>
-        File.Exists(path) && path.EndsWith(".jsonl.gz", StringComparison.Ordinal) ? path
-        : !NewCauses.IsCampaign(path) && Path.Combine(path, LifeLog.FileName) is var inner && File.Exists(inner) ? inner
-        : null;
+    private static bool HasLives(string path) => StoredComparison.IsLog(path)
+        || (!NewCauses.IsCampaign(path) && File.Exists(Path.Combine(path, LifeLog.FileName)));
 
-    /// <param name="issues">Null for the known issues with which the lives ran.</param>
-    private static int JudgeLives(string path, KnownIssueChoice? issues, TextWriter output)
+    private static int Print(TwinReport report, TextWriter output)
     {
-        var report = LifeLog.Judge(path, issues is null ? null : new LifeBugs(issues.Issues, issues.Fixed));
         foreach (var line in report.ListDetails().Append("").Append(report.FormatHeadline()))
             output.WriteLine(line);
         return ExitCode.Of(report.Verdict);

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
@@ -42,7 +43,7 @@ internal sealed class KnownIssueCommandTests : IDisposable
     {
         const string Exit = "peer-stops: no row";
         var trial = new LifeTrial(Life.Parse("pair, bootstrap, old sidecar+log @0"), Base: null, new());
-        var found = new LifeChange(trial, LifeOutcome.Violations, Exit, IsAdded: true).Describe();
+        var found = ChangeText.Describe(LifeChange.OfViolation(trial, Exit));
         new TwinReport("base", "candidate", 1) { Differences = [found] }
             .Write(Directory.CreateDirectory(Path.Combine(_folder, stage)).FullName);
 

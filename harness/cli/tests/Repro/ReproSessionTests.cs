@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repro;
 
@@ -34,10 +35,9 @@ internal sealed class ReproSessionTests
     }
 
     [TestCase("U-70", ExpectedResult = Verdict.Valid)]
-    [TestCase("U-92", ExpectedResult = Verdict.Valid)]
-    [TestCase("U-20", ExpectedResult = Verdict.Invalid)]
+    [TestCase("U-20", ExpectedResult = Verdict.Valid)]
     [TestCase(null, ExpectedResult = Verdict.Invalid)]
-    public Task<Verdict> Only_the_outcomes_of_the_bug_and_its_root_may_change(string? fixes) => ProveAsync(
+    public Task<Verdict> Only_the_outcomes_of_fixed_bugs_may_change(string? fixes) => ProveAsync(
         new Build("U-70", Verdict.Valid),
         new Build("", Verdict.Valid),
         Equal with { Differences = [new("cause", [], "GET", "1", "2") { Fixes = fixes }] });
@@ -63,29 +63,36 @@ internal sealed class ReproSessionTests
     [TestCase("exits: unknown key_id", "exits: the sidecar is behind", Verdict.Valid, "only approvals are missing")]
     [TestCase("runs", "exits: the sidecar is behind", Verdict.Valid, "only approvals are missing")]
     [TestCase("runs", "exits: the sidecar is behind", Verdict.Invalid, "something else broke")]
-    [TestCase("runs", "exits: the sidecar is behind", Verdict.Unknown, "must be approved, and")]
-    [TestCase("exits: writer-registry has no row", "runs", Verdict.Valid, "something else broke")]
-    public async Task The_last_line_tells_a_new_refusal_from_a_lost_guard(
+    [TestCase("runs", "exits: the sidecar is behind", Verdict.Unknown, "needs a review, and")]
+    [TestCase("exits: writer-registry has no row", "runs", Verdict.Valid, "only approvals are missing")]
+    public async Task The_last_line_tells_a_change_for_review_from_a_violation(
         string old, string now, Verdict scenarios, string text)
     {
         await using var output = new StringWriter();
         var trial = new LifeTrial(Life.Parse("lone, write, delete store+log"), End(old), End(now));
-        var report = Equal with { Differences = [LifeChange.ListDifferences(trial).Single().Describe()] };
+        var change = StepComparison.List(trial, keysBefore: null, [], new([], [])).Single();
+        var report = Equal with { Differences = [ChangeText.Describe(change) with { Approval = $"{change.Line}" }] };
 
         var verdict = await ProveAsync(new("U-04", scenarios), new("", scenarios), report, output, "U-04");
 
         Assert.That(verdict, Is.EqualTo(Verdict.Invalid));
         Assert.That($"{output}".Split("NOT PROVEN")[1], Does.Contain(text));
+        Assert.That($"{output}".Contains("--looser", StringComparison.Ordinal), Is.EqualTo(now == "runs"));
 
         static LifeOutcome End(string status) => new LifeOutcome().Add(LifeOutcome.Status, status);
     }
 
     [TestCase(null, "only approvals are missing")]
-    [TestCase("redis-server answers []", "something else broke")]
+    [TestCase("redis-server answers []", "a reply is wrong: redis-server")]
     public async Task A_newly_refused_request_needs_only_an_approval_unless_it_is_wrong(string? wrong, string text)
     {
         await using var output = new StringWriter();
-        var refused = new TwinDifference("it is refused", [], "", "", "") { Approval = "line", Wrong = wrong };
+        var refused = new TwinDifference("it is refused", [], "", "", "")
+        {
+            Direction = Direction.Stricter,
+            Approval = $"{ApprovalLine.Create(Direction.Stricter, "redis GET", ["any"], "redis: GET k", "1")}",
+            Wrong = wrong,
+        };
 
         await ProveAsync(
             new("U-70", Verdict.Valid), new("", Verdict.Valid), Equal with { Differences = [refused] }, output);

@@ -16,4 +16,8 @@ internal sealed record IssueCorrection(string Request, string Old, string New)
 
     public bool Describes(string request, string old, string now) => KnownIssue.Pattern(Request).IsMatch(request)
         && KnownIssue.Pattern(Old).IsMatch(old) && KnownIssue.Pattern(New).IsMatch(now);
+
+    /// <summary>Checks a fact of a life, which may be gained or lost on its own. The absent side is empty.</summary>
+    public bool DescribesFact(string field, string old, string now) => KnownIssue.Pattern(Request).IsMatch(field)
+        && (old is "" || KnownIssue.Pattern(Old).IsMatch(old)) && (now is "" || KnownIssue.Pattern(New).IsMatch(now));
 }

@@ -10,6 +10,9 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// </remarks>
 internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Plain)
 {
+    /// <summary>The label of a change that fails only because nobody has approved it.</summary>
+    public const string Review = "review";
+
     public string? Id { get; init; }
 
     /// <summary>The shortest requests or steps that show the failure.</summary>
@@ -49,7 +52,9 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     /// <summary>An escaped relative path, or an HTTP address.</summary>
     public string? Link { get; init; }
 
-    public string SymptomsTitle => $"{TextLayout.Count(Symptoms.Length, "more symptom")}, probably of the same bug";
+    public string SymptomsTitle => Tone == Tone.Bad && Label != Review
+        ? $"{TextLayout.Count(Symptoms.Length, "more symptom")}, probably of the same bug"
+        : $"{TextLayout.Count(Symptoms.Length, "more example")} of this change";
 
     public static ReportItem Problem(Verdict verdict, string text) =>
         verdict == Verdict.Invalid ? new("failed", text, Tone.Bad) : new("unknown", text, Tone.Warning);

@@ -1,23 +1,27 @@
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
 /// <summary>
-/// Groups differences by their probable bug, for display only: each difference still fails, and needs its own approval.
+/// Groups differences by their change or their probable bug, for display only.
 /// </summary>
 /// <remarks>
-/// A difference is a symptom of an earlier one if it has the same changed error, or if its steps contain the earlier
-/// one's wrong command or whole life. Crashes, hangs and returned bugs are never symptoms of a changed reply.
+/// Differences that share an approval line are one change. Otherwise a failure is a symptom of an earlier one if it has
+/// the same changed error, or if its steps contain the earlier one's wrong command or whole life. Crashes, hangs and
+/// returned bugs are never symptoms of a changed reply, and a change that is for review is no symptom at all.
 /// </remarks>
 internal static class DifferenceGroups
 {
     private const string ErrorReply = "{\"error\":";
 
     /// <summary>Returns the groups, each with its plainest example first.</summary>
+    /// <param name="differences">Either all of them are for review, or none is.</param>
     public static List<List<TwinDifference>> Create(IEnumerable<TwinDifference> differences)
     {
         var groups = new List<List<TwinDifference>>();
-        foreach (var one in differences.OrderBy(one => (one.Like is not null, one.Inside is not null)))
+        foreach (var one in differences.OrderBy(one => (one.Like is not null, one.Inside is not null, !one.IsOfLife)))
         {
-            var bug = groups.Find(group => IsSame(group[0], one)) ?? groups.Find(group => Explains(group[0], one));
+            var bug = one.IsForReview
+                ? groups.Find(group => group.Exists(other => other.Line!.IsSameChange(one.Line!)))
+                : groups.Find(group => IsSame(group[0], one)) ?? groups.Find(group => Explains(group[0], one));
             if (bug is not null)
                 bug.Add(one);
             else
@@ -29,7 +33,9 @@ internal static class DifferenceGroups
 
     /// <summary>Returns the command whose reply is wrong; null if only its error changed, or for a life.</summary>
     public static string? FindWrongCommand(TwinDifference one) =>
-        one.IsOfLife || IsRewording(one) || one.Approval is null ? null : one.Operation.Split(' ')[0];
+        one.IsOfLife || one.IsForReview || IsRewording(one) || one.Approval is null
+            ? null
+            : one.Operation.Split(' ')[0];
 
     private static bool IsSame(TwinDifference first, TwinDifference other) => first.Returns == other.Returns
         && ((first.Returns ?? first.Fixes) is not null
@@ -38,6 +44,8 @@ internal static class DifferenceGroups
 
     private static bool Explains(TwinDifference first, TwinDifference other)
     {
+        if (first.Direction is Direction.Safer or Direction.New || first.Excuse is not null)
+            return false;
         if (first.Returns != other.Returns || (other.Approval is null && first.Approval is not null))
             return false;
         if (first.IsOfLife || other.IsOfLife)

@@ -12,14 +12,29 @@ namespace Elastickv.Jepsen.Harness.Records.Twins;
 internal sealed record TwinDifference(
     string Cause, ImmutableArray<string> Requests, string Operation, string Baseline, string Candidate)
 {
-    private const int MaxShown = 600, Context = 100;
+    private const int MaxShown = 600, Context = 100, MaxInLine = 80, LineContext = 30;
 
-    /// <summary>Why the candidate's reply cannot be an intended change; null if it can.</summary>
+    /// <summary>Why it fails unapproved even if other changes are allowed; null if it does not.</summary>
     public string? Wrong { get; init; }
 
-    /// <summary>Whether nothing speaks against the change but its missing approval.</summary>
+    /// <summary>Null in a report of an earlier release.</summary>
+    public Direction? Direction { get; init; }
+
+    /// <inheritdoc cref="ApprovalLine.Subject"/>
+    public string? Subject { get; init; }
+
+    /// <summary>The inputs, facts or words that differ.</summary>
+    public ImmutableArray<string> Items { get; init; } = [];
+
+    /// <summary>Why a change passes without an approval, if its direction does not say.</summary>
+    public string? Excuse { get; init; }
+
+    /// <summary>Whether no checker objects to it, so that only a person can decide.</summary>
     [JsonIgnore]
-    public bool MayBeIntended { get => Approval is not null && (field || Wrong is null); init; }
+    public bool IsForReview => Direction is not null && Approval is not null && (IsOfLife || Wrong is null);
+
+    [JsonIgnore]
+    public ApprovalLine? Line => ApprovalLine.Parse(Approval);
 
     /// <summary>The model or reference server that agrees with the candidate's response.</summary>
     public string? ConfirmedBy { get; init; }
@@ -50,7 +65,7 @@ internal sealed record TwinDifference(
     /// </summary>
     public string? Inside { get; init; }
 
-    /// <summary>The line that approves this change in an approvals file; null for a crash or hang.</summary>
+    /// <summary>The line that approves this change in an approvals file; null if none can or must.</summary>
     public string? Approval { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -97,6 +112,16 @@ internal sealed record TwinDifference(
             : Math.Max(0, one.AsSpan().CommonPrefixLength(other) - Context);
         var gap = start == 0 ? "" : $"({start} equal characters) …";
         return (gap + Shorten(one[start..]), gap + Shorten(other[start..]));
+    }
+
+    /// <summary>Formats two replies on one line, starting near their first difference.</summary>
+    public static string FormatChange(string old, string now)
+    {
+        var start = Math.Max(0, old.AsSpan().CommonPrefixLength(now) - LineContext);
+        return $"{Cut(old)} -> {Cut(now)}";
+
+        string Cut(string text) => (start > 0 ? "…" : "")
+            + (text.Length - start > MaxInLine ? $"{text.AsSpan(start, MaxInLine)}…" : text[start..]);
     }
 
     public static string Shorten(string text) =>

@@ -4,10 +4,12 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary>Turns a comparison's differences into report items, one for each probable bug.</summary>
+/// <summary>Turns a comparison's differences into report items, one for each change or probable bug.</summary>
 /// <param name="node">The build that the commands name; null for the project's.</param>
 internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
 {
+    private const int MaxItems = 6;
+
     /// <summary>Lists the failures, and then the differences that pass.</summary>
     public List<ReportItem> List() =>
     [
@@ -18,27 +20,46 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
         }),
     ];
 
+    private static string? Explain(Direction? direction) => direction switch
+    {
+        Direction.Looser => "A guard of the base is gone.",
+        Direction.Reworded => "Check that it is the same guard: the first may be gone, so that the next one refuses.",
+        _ => null,
+    };
+
+    private static IEnumerable<string> ListNotes(TwinDifference difference)
+    {
+        if (difference is { IsOfLife: true, Items: [_, _, ..] items })
+        {
+            var more = items.Length > MaxItems ? $", and {items.Length - MaxItems} more" : "";
+            yield return $"All cases: {string.Join(" | ", items.Take(MaxItems))}{more}";
+        }
+
+        if (!difference.AlsoIn.IsEmpty)
+            yield return $"The same change shows in: {string.Join(", ", difference.AlsoIn)}";
+    }
+
     private ReportItem Describe(TwinDifference difference)
     {
         var fails = report.Fails(difference);
         var text = difference.Returns is { } id ? $"{id} is back: {difference.Cause}" : difference.Cause;
         string[] options = node is null ? [] : [.. ReplayCommand.Options(node with { Previous = null })];
-        return new(fails ? "failed" : report.Label(difference), text, fails ? Tone.Bad : Tone.Warning)
+        var label = fails && difference.Returns is not null ? "failed" : report.Label(difference);
+        return new(label, text, fails ? Tone.Bad : Tone.Warning)
         {
             Steps = difference.Requests,
             Diagram = LifeDiagram.Create(difference, report),
             Contrast = Compare(difference),
             Meaning = difference switch
             {
-                { Wrong: { } reason, MayBeIntended: false } => $"This is wrong, because {reason.TrimEnd('.')}.",
+                { Excuse: { } reason } => $"It needs no approval, because {reason}.",
+                { Wrong: { } reason, IsForReview: false } => $"This is wrong, because {reason.TrimEnd('.')}.",
                 { ConfirmedBy: { } referee } => $"The {report.Candidate} node agrees with {referee}.",
-                _ => null,
+                _ => label == ReportItem.Review ? Explain(difference.Direction) : null,
             },
             Evidence = difference.Evidence,
             Files = difference.EvidenceFolder is { } files ? Path.Join(report.Folder, files) : null,
-            Notes = difference.AlsoIn.IsEmpty
-                ? []
-                : [$"The same change shows in: {string.Join(", ", difference.AlsoIn)}"],
+            Notes = [.. ListNotes(difference)],
             Command = report.LocateReproduction(difference) is { } file
                 ? ShellWords.Join(["elastickv-jepsen", "repro", file, .. options])
                 : null,
@@ -54,11 +75,12 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
         // A life may have no base, and a base that fixes nothing has nothing to add to the violation.
         if (difference is { Operation: LifeDiagram.Violations, Fixes: null })
             return new(difference.Expected ?? "no violation after the last step", difference.Candidate);
-        var field = difference.IsOfLife ? $"{difference.Operation}: " : "";
+        var field = difference is { IsOfLife: true, Direction: null } ? $"{difference.Operation}: " : "";
         return new(difference.Expected ?? field + difference.Baseline, field + difference.Candidate)
         {
             Sources = (report.Baseline, report.Candidate),
-            IsAccepted = !report.Fails(difference) || difference.SharedExit is not null,
+            IsAccepted = !report.Fails(difference) || difference.SharedExit is not null
+                || report.Label(difference) == ReportItem.Review,
         };
     }
 }

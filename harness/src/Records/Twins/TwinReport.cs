@@ -3,8 +3,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -69,9 +71,16 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasUnconfirmed { get; init; }
 
+    /// <summary>The digest and the life of each approval whose example no longer shows its change.</summary>
+    public ImmutableArray<string> ExpiredExamples { get; init; } = [];
+
     /// <summary>The folder that the report was read from or written to.</summary>
     [JsonIgnore]
     public string? Folder { get; init; }
+
+    /// <summary>The file or folder to name to <c>approve</c>, if it is not <see cref="Folder"/>.</summary>
+    [JsonIgnore]
+    public string? Source { get; init; }
 
     public Verdict Verdict => (Differences.Any(Fails), ListDoubts().Count) switch
     {
@@ -125,7 +134,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         })],
     };
 
-    /// <summary>Copies the files for <c>repro</c> to a merge's folder. A downloaded link is not followed.</summary>
+    /// <summary>
+    /// Copies the report and the files for <c>repro</c> to a merge's folder. A downloaded link is not followed.
+    /// </summary>
     public TwinReport CopyReproductions(string folder)
     {
         var names = Differences.Select(one => Path.GetFileName(one.ReproductionFile)).OfType<string>()
@@ -136,6 +147,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
                 AtomicFile.Write(Path.Combine(folder, name), stream => stream.Write(File.ReadAllBytes(file.FullName)));
         }
 
+        // The lives of a nightly share the folder with its answers, but have no base and so nothing to approve.
+        if (Baseline != Clear && !(Protocols is [{ Name: "lives" }] && ListApprovals().IsEmpty))
+            AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Json));
         return this with { CopyFolder = folder };
     }
 
@@ -158,71 +172,83 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         NotCompared = NotCompared.AddRange(other.NotCompared),
         Notes = Notes.AddRange(other.Notes),
         ErrorShares = ErrorShares.AddRange(other.ErrorShares),
+        ExpiredExamples = ExpiredExamples.AddRange(other.ExpiredExamples),
         HasUnconfirmed = HasUnconfirmed || other.HasUnconfirmed,
     };
 
-    public string Describe()
-    {
-        var subject = Baseline == Clear ? "encryption" : Candidate == "new" ? "the new build" : "the candidate";
-        var bugs = ListBugs();
-        var (first, failures) = (bugs.FirstOrDefault()?[0], bugs.Count(bug => Fails(bug[0])));
-        var more = failures > 1 ? $", and {TextLayout.Count(failures - 1, "more bug")}"
-            : failures == 0 && bugs.Count > 1 ? $", and {bugs.Count - 1} more"
-            : "";
-        var fixes = Differences.Select(one => one.Fixes).OfType<string>().Distinct(StringComparer.Ordinal);
-        var found = first switch
-        {
-            null when Protocols is [{ Name: "lives" }] => $"{Equal} steps show nothing new",
-            null => $"{subject} changes none of {Equal} answers",
-            { Fixes: not null } => $"{subject} fixes {string.Join(", ", fixes)}, and changes no other answer",
-            { Returns: { } id } => $"{id} is back: {first.Cause}{more}",
-            { IsOfLife: true } when Fails(first) => $"{first.Cause}{more}",
-            { SharedExit: not null } => $"both sides have a bug: {first.Cause}{more}",
-            { IsApproved: true } => $"{subject} changes answers as approved: {first.Cause}{more}",
-            _ when Fails(first) => $"{subject} changes answers: {first.Cause}{more}",
-            _ => $"{subject} changes answers, which no model shows to be wrong: {first.Cause}{more}",
-        };
-        var doubts = $"the comparison of answers has no result: {string.Join("; ", ListDoubts())}";
-        return PrintableText.Of(Verdict != Verdict.Unknown ? found : first is null ? doubts : $"{found}; {doubts}");
-    }
+    /// <summary>Says in one clause what was found.</summary>
+    public string Describe() => TwinHeadline.Describe(this);
 
-    /// <summary>
-    /// Formats the command's final line. It starts with CHANGED if unapproved changes passed only because nothing
-    /// showed them to be wrong.
-    /// </summary>
-    public string FormatHeadline() => Verdict == Verdict.Valid && Differences.Any(IsOpen)
-        ? $"CHANGED: {Describe()}. With --same-answers, each change fails until it is approved."
-        : $"{Verdict.ToString().ToUpperInvariant()}: {Describe()}.";
+    /// <inheritdoc cref="TwinHeadline.Format"/>
+    public string FormatHeadline() => TwinHeadline.Format(this);
 
     /// <summary>Formats the comparison's scope and differences, abbreviated unless <c>isWhole</c> is set.</summary>
     public IEnumerable<string> ListDetails(bool isWhole = false) => ListScope()
         .Concat(isWhole ? FormatAll() : FormatExamples())
+        .Concat(FormatApproveCommand() is { } command ? ["", $"If intended: {command}"] : [])
         .Select(line => PrintableText.Of(line));
 
     public IEnumerable<string> ListScope() => Protocols.Select(protocol => protocol.Describe())
         .Concat(NotCompared.Select(what => $"Not compared: {what}"))
         .Concat(Notes);
 
-    /// <summary>Groups the differences by their probable bug. Failures come first, and fixes last.</summary>
+    /// <summary>Groups the differences by their change or probable bug, the worst first.</summary>
     public List<List<TwinDifference>> ListBugs() =>
     [
-        .. from same in Differences.GroupBy(one => (Fails(one), Label(one)))
+        .. from same in Differences.GroupBy(one => (Fails(one), Label(one), one.IsForReview))
            from bug in DifferenceGroups.Create(same)
-           orderby Fails(bug[0]) descending, IsOpen(bug[0]) descending, bug[0].Fixes is not null
+           let first = bug[0]
+           orderby Fails(first) descending, IsOpen(first) descending, first.IsForReview, RankHarm(first),
+               first.Fixes is null
            select bug,
     ];
+
+    /// <summary>Lists one line for each change that can be approved, whether it already is or not.</summary>
+    public ImmutableArray<ApprovalLine> ListApprovals() => Baseline == Clear ? [] :
+    [
+        .. ApprovalLine.Join(Differences.Where(one => one.Fixes is null)
+            .OrderBy(one => (!one.IsOfLife, !one.IsApproved)).Select(one => one.Line).OfType<ApprovalLine>()),
+    ];
+
+    /// <summary>Returns the worst failure that no approval can allow, or null.</summary>
+    public TwinDifference? FindBroken() =>
+        Differences.Where(one => Fails(one) && one.Approval is null).MinBy(RankHarm);
+
+    /// <summary>Returns the command that approves all failures; null if there are none, or one is broken.</summary>
+    public string? FormatApproveCommand()
+    {
+        var failing = Differences.Where(Fails).ToList();
+        if (Baseline == Clear || failing is [] || failing.Exists(one => one.Line is null))
+            return null;
+        var folder = Source ?? CopyFolder ?? Folder ?? "FOLDER";
+        var relative = Path.GetRelativePath(".", folder);
+        return ShellWords.Join(
+        [
+            "elastickv-jepsen",
+            "approve",
+            relative is ['.', '.', ..] or ['-', ..] ? folder : relative,
+            .. failing.Exists(one => one.Direction == Direction.Looser) ? ["--looser"] : (string[])[],
+        ]);
+    }
 
     public bool Fails(TwinDifference difference) => difference.SharedExit is null
         ? IsOpen(difference) && (!AllowsChanges || difference.Wrong is not null)
         : !AllowsSharedExits;
 
+    /// <summary>Checks whether a difference is neither approved nor passes for a reason of its own.</summary>
+    public bool IsOpen(TwinDifference difference) =>
+        difference is { IsApproved: false, SharedExit: null, Fixes: null, Excuse: null }
+        && (Baseline == Clear || difference.Direction is not (Direction.Safer or Direction.New));
+
     public string Label(TwinDifference difference) => difference switch
     {
         { Returns: { } id } => $"{id} is back",
-        _ when Fails(difference) => "failed",
+        _ when Fails(difference) => difference.IsForReview && Baseline != Clear ? ReportItem.Review : "failed",
         { Fixes: { } id } => $"fixes {id}",
         { IsApproved: true } => "approved",
         { SharedExit: not null } => "also in the base",
+        { Direction: Direction.New } => "new",
+        { Direction: Direction.Safer } or { Excuse: not null } => "safer",
         _ => "changed",
     };
 
@@ -234,17 +260,19 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     {
         _ when !Fails(difference) => null,
         { SharedExit: { } signature } => ("If it is a known bug, give its known issue this signature", signature),
-        { Approval: { } line } when Baseline != Clear =>
-            ($"If it is intended, add this line to {ApprovalFile ?? "a file for --approved-changes"}", line),
+        { Line: { } own } when ListApprovals().FirstOrDefault(own.IsSameChange) is { } line =>
+            ($"If it is intended, add this line to {ApprovalFile ?? "a file for --approved-changes"}", $"{line}"),
         _ => null,
     };
 
-    private static bool IsOpen(TwinDifference difference) =>
-        difference is { IsApproved: false, SharedExit: null, Fixes: null };
-
-    private List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
+    public List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
         ? ["nothing was compared"]
         : [.. Doubts, .. Protocols.Where(one => one.ReadBack == 0).Select(one => $"no {one.Name} value was read back")];
+
+    /// <summary>Orders exposed and lost data before an outage, and that before a changed reply.</summary>
+    private static (Direction, int) RankHarm(TwinDifference one) => (
+        one.Direction ?? Direction.Broken,
+        one.Violation is { } violation ? LifeViolations.Rank(violation) : LifeViolations.All.Length);
 
     private static string FormatTitle(ReportItem item) => $"{item.Label.ToUpperInvariant()} {item.Text}";
 
@@ -266,7 +294,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         }
 
         foreach (var item in items.Skip(MaxExamples))
-            yield return $"   {item.Label}: {item.Remedy?.Text ?? item.Text}";
+            yield return $"   {item.Label}: {item.Text}";
         foreach (var item in items.Take(MaxExamples).OrderBy(item => item.Tone))
         {
             foreach (var line in item.ListDetails().Prepend(FormatTitle(item)).Prepend(""))

@@ -16,12 +16,14 @@ internal sealed class TwinItemsTests
 
     private static readonly TwinDifference Set = new("redis: SET differs", ["SET k v"], "SET", "1", "2")
     {
-        Approval = "line of SET",
+        Wrong = "the model rejects it",
+        Approval = "00000000000a changed redis SET: 1 -> 2; example: redis: SET k v",
     };
 
     private static readonly TwinDifference Get = new("redis: GET differs", ["SET k v", "GET k"], "GET", "3", "4")
     {
-        Approval = "line of GET",
+        Wrong = "the model rejects it",
+        Approval = "00000000000b changed redis GET: 3 -> 4; example: redis: GET k",
     };
 
     [Test]
@@ -112,7 +114,7 @@ internal sealed class TwinItemsTests
 
         var copied = (AnswersResult)AnswersResult.Read(shard.FullName)!.CopyFiles(merged.FullName);
 
-        Assert.That(merged.GetFiles().Select(file => file.Name), Is.EqualTo(["twins-repro-1.txt"]));
+        Assert.That(merged.GetFiles().Select(file => file.Name), Is.EquivalentTo(["twins-repro-1.txt", "twins.json"]));
         Assert.That(copied.ListFailures(null).Single().Command, Does.EndWith(folder.At("b/twins-repro-1.txt")));
     }
 

@@ -35,6 +35,7 @@ internal static class RootHelp
             ("serve", "Browse the stored runs"),
             ("shrink", "Find the smallest plan that shows a bug"),
             ("known-issue", "Add a bug to your list of known issues"),
+            ("approve", "Accept the intended changes that a comparison has found"),
             ("judge", "Check a stored run again"),
             ("merge", "Combine the shards of a campaign"),
             ("coverage", "List the code that no run executed"),

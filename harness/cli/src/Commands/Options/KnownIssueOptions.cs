@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -45,6 +46,12 @@ internal sealed class KnownIssueOptions
 
     /// <summary>Whether the built-in known-issue list applies when <c>--known-issues</c> is absent.</summary>
     public bool DefaultsToShipped { get; init; }
+
+    /// <summary>Returns the bugs with which to decide stored lives; null for those with which they ran.</summary>
+    public LifeBugs? ReadForLives(ParseResult parsed) =>
+        All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option)) && Read(parsed) is var known
+            ? new(known.Issues, known.Fixed)
+            : null;
 
     /// <param name="run">A stored run, whose own lists and options apply unless a list is typed.</param>
     /// <exception cref="BadInputException">A list cannot be read, or lacks an issue that is to be dropped.</exception>

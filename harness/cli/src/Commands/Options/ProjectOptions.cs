@@ -17,7 +17,8 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     private const string StoreOption = "--store";
 
     /// <summary>The commands that print the project file's path first.</summary>
-    private static readonly string[] AnnouncingCommands = ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge"];
+    private static readonly string[] AnnouncingCommands =
+        ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge", "approve"];
 
     /// <summary>The commands that read the project file silently, because their output may be a document.</summary>
     private static readonly string[] SilentCommands =
@@ -113,6 +114,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         var campaign = command == "campaign" ? parsed.GetValue<string>("campaign") : null;
         var isInScope = key.Scope switch
         {
+            ProjectScope.Comparison when command is "approve" or "judge" => true,
             ProjectScope.Comparison => IsGiven(parsed, "--against") && campaign is null or "pull-request",
             ProjectScope.NightlyAndGate => campaign is "nightly" or "gate",
             ProjectScope.Gate => campaign == "gate",
@@ -139,7 +141,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         {
             _ when namesRun || IsGiven(parsed, "--shipped") || IsGiven(parsed, "--fixed") => [],
             "archive" => [store],
-            "judge" or "explain" or "shrink" or "known-issue" or "formats" => [$"{store}/latest"],
+            "judge" or "approve" or "explain" or "shrink" or "known-issue" or "formats" => [$"{store}/latest"],
             _ => [],
         };
     }

@@ -15,9 +15,9 @@ internal sealed class TwinOptions
         Description = "With --against, a changed answer fails unless it is approved.",
     };
 
-    private readonly Option<string?> _approved = new("--approved-changes")
+    private readonly Option<string?> _approved = new(ApprovalsOption.Flag)
     {
-        Description = "With --against, the intended changes of answers: the lines that a failed comparison prints.",
+        Description = "With --against, the file of intended changes, which approve writes.",
         HelpName = "FILE",
     };
 

@@ -124,7 +124,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     {
         foreach (var item in new AnswersResult(report).ListFailures(request.Node).Where(one => _printed.Add(one.Text)))
         {
-            foreach (var line in item.ListDetails().Prepend($"FAILED {item.Text}"))
+            foreach (var line in item.ListDetails().Prepend($"{item.Label.ToUpperInvariant()} {item.Text}"))
                 output.WriteLine(PrintableText.Of(line));
         }
     }

@@ -84,9 +84,10 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
             report = await Compare(plan.Protocols, gone, stop);
         }
 
-        var failed = report.Differences.Where(report.Fails).ToList();
-        if (failed.Find(one => one.Approval is null) is { } violation)
-            return Reject(gone[0], new(Verdict.Invalid, violation.Cause));
+        if (report.FindBroken() is { } broken)
+            return Reject(gone[0], new(Verdict.Invalid, broken.Cause));
+        if (ListOtherFixes(report, gone) is [_, ..] others)
+            session.Print($"The new build also seems to fix {string.Join(", ", others)}. Prove each with repro.");
         var rest = report with { Differences = [] };
         var worst = new ReproResult(rest.Verdict, rest.Describe());
 
@@ -97,10 +98,8 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
             worst = result.Verdict > worst.Verdict ? result : worst;
         }
 
-        if (worst.Verdict != Verdict.Invalid && failed.Find(one => !one.MayBeIntended) is { } wrong)
-            worst = new(Verdict.Invalid, $"{wrong.Cause}, which is wrong because {wrong.Wrong}");
-        if (worst.Verdict != Verdict.Invalid && ListApprovals(report, gone) is [_, ..] missing)
-            return AskForApprovals(gone[0], missing, worst);
+        if (worst.Verdict != Verdict.Invalid && report.Verdict == Verdict.Invalid)
+            return AskForReview(gone[0], report, worst);
         return worst.Verdict == Verdict.Valid ? Accept(gone, plan) : Reject(gone[0], worst);
     }
 
@@ -109,8 +108,8 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var subjects = plan.Protocols.Select(protocol =>
             protocol == RequestTable.Admin ? "admin calls, starts and keys" : $"{protocol} answers");
         yield return $"Compare the {string.Join(" and the ", subjects)} of both builds "
-            + $"({ReproSession.Round(ProofPlan.ComparisonTime)} or more). Only the bug's own outcomes may change: "
-            + "whatever else the old build refuses, the new one must still refuse.";
+            + $"({ReproSession.Round(ProofPlan.ComparisonTime)} or more). The new one may be safer; "
+            + "any other change needs a review.";
         if (plan.Scenarios is [])
             yield break;
         yield return $"Run {string.Join(", ", plan.Scenarios)} on the new build, without avoiding the bug "
@@ -124,28 +123,26 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     private static string JoinIds(List<KnownIssue> issues, string separator) =>
         string.Join(separator, issues.Select(issue => issue.Id));
 
-    /// <summary>Lists what the user must add to accept the changes that are not the bugs' own.</summary>
-    private List<(string Advice, string Text)> ListApprovals(TwinReport report, List<KnownIssue> gone)
-    {
-        var atSameLine = Known.Issues.Where(one => one.Source.Any(gone[0].Source.Contains));
-        var own = gone.Concat(ListSiblings(gone[0], Known)).Concat(atSameLine).Select(issue => issue.Id);
-        var others = string.Join(',', report.Differences.Select(one => one.Fixes).OfType<string>()
-            .Except(own.Concat(Known.Dropped), StringComparer.Ordinal));
-        var missing = report.Differences.Select(report.FindRemedy).OfType<(string, string)>().ToList();
-        if (others is not "")
-            missing.Add(($"If it is meant to fix {others} too, add", $"--drop-known {ShellWords.Quote(others)}"));
-        return missing;
-    }
+    private List<string> ListOtherFixes(TwinReport report, List<KnownIssue> gone) =>
+    [
+        .. report.Differences.Select(one => one.Fixes).OfType<string>()
+            .Except(gone.Select(issue => issue.Id).Concat(Known.Dropped), StringComparer.Ordinal),
+    ];
 
-    private Verdict AskForApprovals(KnownIssue issue, List<(string Advice, string Text)> missing, ReproResult rest)
+    /// <param name="rest">The worst result of the other steps.</param>
+    private Verdict AskForReview(KnownIssue issue, TwinReport report, ReproResult rest)
     {
-        session.Print([.. ReproSession.Indent(rest), ""]);
-        foreach (var (advice, text) in missing)
-            session.Print($"{advice}:", $"  {text}");
-        var count = TextLayout.Count(missing.Count, "other change");
-        session.End(rest.Verdict == Verdict.Valid
-            ? $"NOT PROVEN: {issue.Id} is gone, and only approvals are missing: review the {count} above"
-            : $"NOT PROVEN: the reproduction of {issue.Id} passes, but {count} must be approved, and {rest.Reason}");
+        var changes = report.ListBugs().Select(same => same[0]).Where(report.Fails).ToList();
+        session.Print([.. ReproSession.Indent(rest), "", .. changes.Select(one => $"REVIEW {one.Cause}")]);
+        session.Print($"If intended: {report.FormatApproveCommand()}");
+        var count = TwinHeadline.CountReviews(changes.Count);
+        var objection = changes.Find(one => !one.IsForReview)?.Wrong;
+        session.End((objection, rest.Verdict) switch
+        {
+            (not null, _) => $"NOT PROVEN: the reproduction of {issue.Id} passes, but a reply is wrong: {objection}",
+            (_, Verdict.Valid) => $"NOT PROVEN: {issue.Id} is gone, and only approvals are missing: {count}",
+            _ => $"NOT PROVEN: the reproduction of {issue.Id} passes, but {count}, and {rest.Reason}",
+        });
         return Verdict.Invalid;
     }
 

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
 using Elastickv.Jepsen.Workloads.Scripts;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -54,7 +55,8 @@ internal static class LifeSession
             stored)).ToList();
         var open = request.Known.Where(issue => issue.IsExpectedOf(request.Node));
         var bugs = new LifeBugs([.. open], request.Catalogue.Fixed) { Gone = [.. request.Proved] };
-        using var log = new LifeLog(folder, empty, bugs, request.Approved);
+        var approvals = request.Approved?.Lines ?? [];
+        using var log = new LifeLog(folder, empty, bugs, approvals);
         var comparison = new LifeComparison(lanes, bugs, TimeProvider.System)
         {
             Budget = request.LivesDuration,
@@ -63,7 +65,7 @@ internal static class LifeSession
             Guards = [.. GuardTable.Cases.Where(one => !one.Life.HasVoters && (request.SendsAll || !one.IsNightly))],
             GuardTime = request.GuardTime,
             Log = log,
-            Approved = request.Approved,
+            Approvals = approvals,
             Progress = print,
             Proven = request.Proven,
         };

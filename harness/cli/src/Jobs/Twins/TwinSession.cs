@@ -31,7 +31,10 @@ internal sealed class TwinSession(
         await output.WriteLineAsync($"{subject} for about "
             + $"{(int)request.ExpectedDuration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, "
             + $"seed {request.Seed}");
+
+        // An earlier comparison's report must not be approved in place of an interrupted one.
         LifeLog.Clear(folder);
+        (report with { Doubts = ["it was interrupted"] }).Write(folder);
         TableReader.AddExtendedSections(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
@@ -41,6 +44,7 @@ internal sealed class TwinSession(
             Listed = request.Base is null ? [] : request.Catalogue.Listed,
             FindRequests = issue => FindRequests(request, issue),
             Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
+            IsApproved = one => request.Approved?.Covers(one) == true,
             Writer = new ReproductionWriter(request.Settings),
             Proven = request.Proven,
             Warn = line => (request.Warnings ?? output).WriteLine(ErrorLine.Of($"Warning: {line}")),

@@ -14,7 +14,7 @@ internal static class ProjectTemplates
     [
         (KnownIssueFile.Name, "[\n]\n"),
         (FormatsFile, "[\n]\n"),
-        (ApprovedChanges, "# Intended changes of answers, one on each line. A comparison prints the lines to add.\n"),
+        (ApprovedChanges, "# Intended changes, one on each line. elastickv-jepsen approve writes them.\n"),
     ];
 
     /// <param name="node">The key and the value that name the build, as JSON.</param>

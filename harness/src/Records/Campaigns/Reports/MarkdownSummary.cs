@@ -64,8 +64,7 @@ internal static class MarkdownSummary
             Block(ItemText.ListProof(item with { Symptoms = [] }, isWhole: false)),
             item.Command is null ? null : $"    {PrintableText.Of(item.Command)}",
             item.Symptoms.IsEmpty ? null : Fold(item.SymptomsTitle, Block(item.Symptoms.Select(one => one.Text))),
-            .. item.ListRemedies().Select(remedy =>
-                Fold("To accept it", $"{Escape(remedy.Advice)}:\n\n{Block(remedy.Lines)}")),
+            .. item.ListRemedies().Select(remedy => $"{Escape(remedy.Advice)}:\n\n{Block(remedy.Lines)}"),
         ];
         return $"\n{string.Join("\n\n", paragraphs.OfType<string>())}\n";
     }

@@ -32,7 +32,10 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
         return new(names.Suite, [new(names.Case, Twins.Verdict, text) { Details = details }])
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
-            Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
+            Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}."
+                : Twins.FormatApproveCommand() is { } command
+                    ? $"If the changes are intended, run this on the result or its downloaded artifact: {command}"
+                    : null,
             Problems = Twins.Verdict == Verdict.Unknown ? [ReportItem.Problem(Verdict.Unknown, text)] : items[true],
             Sections = TwinSections.List(Twins, items[false], names.Title, lead),
             Fields = [(names.Suite, Twins)],
@@ -53,5 +56,5 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
     public IEnumerable<ReportItem> ListFailures(RunSubject? node) =>
         from item in new TwinItems(Twins, node).List()
         where item.Tone == Tone.Bad
-        select ReportItem.Problem(Verdict.Invalid, item.Text) with { Command = item.Command };
+        select new ReportItem(item.Label, item.Text, item.Tone) { Command = item.Command };
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -61,7 +62,9 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
     private static string NameFirst(List<ReportItem> failures) => failures switch
     {
         [] => "The tests found bugs that have not been accepted.",
+        _ when failures.TrueForAll(item => item.Label == ReportItem.Review) =>
+            $"{TwinHeadline.CountReviews(failures.Count)}, and no invariant is broken.",
         [var only] => $"The failure: {ShortText.Of(only.Text).TrimEnd('.')}.",
-        _ => $"The first of {failures.Count} bugs: {ShortText.Of(failures[0].Text).TrimEnd('.')}.",
+        _ => $"The first of {failures.Count} failures: {ShortText.Of(failures[0].Text).TrimEnd('.')}.",
     };
 }

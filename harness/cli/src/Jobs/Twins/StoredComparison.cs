@@ -1,0 +1,87 @@
+using System.IO.Compression;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>A comparison that is read from its files, without a node.</summary>
+/// <param name="Stored">The content of <c>twins.json</c>; null if there is none.</param>
+/// <param name="Lives">The lives, decided again; null if their log was not kept, as after a merge.</param>
+internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinReport? Lives, ApprovedChanges? Approved)
+{
+    public static bool IsLog(string path) => File.Exists(path) && path.EndsWith(".jsonl.gz", StringComparison.Ordinal);
+
+    /// <param name="path">A log of lives, or the folder of a comparison.</param>
+    /// <param name="bugs">The known issues for the lives; null for the stored ones.</param>
+    /// <param name="approved">The approvals; null for the stored ones.</param>
+    public static StoredComparison Read(string path, LifeBugs? bugs, ApprovedChanges? approved)
+    {
+        var log = IsLog(path) ? path : Path.Combine(path, LifeLog.FileName);
+        var lives = File.Exists(log) ? LifeLog.Judge(log, bugs, approved) : null;
+        return new(path, IsLog(path) ? null : TwinReport.Read(path), lives, approved);
+    }
+
+    /// <summary>Lists the comparisons of two builds at or below a path, also in a CI job's archives.</summary>
+    /// <param name="scratch">The folder into which archives are unpacked.</param>
+    /// <exception cref="BadInputException">An archive is damaged.</exception>
+    public static async Task<List<string>> FindAsync(string path, TemporaryFolder scratch, CancellationToken stop)
+    {
+        if (IsLog(path))
+            return [path];
+        var found = ShardSearch.Files(path, TwinReport.FileName).Concat(ShardSearch.Files(path, LifeLog.FileName))
+            .Select(file => Path.GetDirectoryName(file)!).Distinct(StringComparer.Ordinal).ToList();
+
+        // An artifact is a zip file or a folder, with the store as a tarball in it. Runs have their disks further down.
+        var shallow = new EnumerationOptions
+        {
+            RecurseSubdirectories = true,
+            MaxRecursionDepth = 1,
+            AttributesToSkip = FileAttributes.ReparsePoint,
+        };
+        var files = found is not [] ? [] : Directory.Exists(path) ? Directory.GetFiles(path, "*", shallow) : [path];
+        foreach (var file in files.Order(StringComparer.Ordinal))
+        {
+            if (await UnpackAsync(file, scratch, stop) is { } folder)
+                found.AddRange(await FindAsync(folder, scratch, stop));
+        }
+
+        return found;
+    }
+
+    /// <summary>Joins the lives with the stored differences of answers, which cannot be decided again.</summary>
+    public TwinReport Decide()
+    {
+        var report = Lives is null ? Stored! : Lives with
+        {
+            Differences = [.. Lives.Differences, .. Stored?.Differences.Where(one => !one.IsOfLife) ?? []],
+            ApprovalFile = Stored?.ApprovalFile,
+            Folder = IsLog(Place) ? Path.GetDirectoryName(Place) : Place,
+        };
+        return (Approved?.ApplyTo(report) ?? report) with { Source = Place };
+    }
+
+    /// <summary>Returns null if the file is no archive.</summary>
+    private static async Task<string?> UnpackAsync(string file, TemporaryFolder scratch, CancellationToken stop)
+    {
+        var endings = Path.GetFileName(file).Split('.');
+        if (!File.Exists(file) || endings is not ([_, .., "zip" or "tar" or "tgz"] or [_, .., "tar", _]))
+            return null;
+        var folder = Directory.CreateDirectory(Path.Combine(scratch.Path, Path.GetRandomFileName()));
+        try
+        {
+            if (endings[^1] == "zip")
+                await ZipFile.ExtractToDirectoryAsync(file, folder.FullName, stop);
+            else if (await new ExternalTool("tar", folder.FullName, "install it, or unpack the artifact yourself")
+                .RunAsync(["-xof", file], _ => { }, stop) is { } error)
+                throw new InvalidDataException(error.Split('\n')[0]);
+            return folder.FullName;
+        }
+        catch (InvalidDataException error)
+        {
+            throw new BadInputException($"{file} cannot be unpacked ({error.Message}): download it again.", error);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
+
+namespace Elastickv.Jepsen.Harness.Records.Twins;
+
+/// <summary>Sums up a comparison in one line.</summary>
+internal static class TwinHeadline
+{
+    public static string Describe(TwinReport report)
+    {
+        var found = DescribeDifferences(report);
+        var doubts = $"the comparison of answers has no result: {string.Join("; ", report.ListDoubts())}";
+        return PrintableText.Of(
+            report.Verdict != Verdict.Unknown ? found : report.Differences.IsEmpty ? doubts : $"{found}; {doubts}");
+    }
+
+    /// <summary>
+    /// Formats the command's final line. It starts with CHANGED if unapproved changes passed only because nothing
+    /// showed them to be wrong.
+    /// </summary>
+    public static string Format(TwinReport report) =>
+        report.Verdict == Verdict.Valid && report.Differences.Any(report.IsOpen)
+            ? $"CHANGED: {Describe(report)}. With --same-answers, each change fails until it is approved."
+            : $"{report.Verdict.ToString().ToUpperInvariant()}: {Describe(report)}.";
+
+    /// <summary>Returns a clause such as "2 changes need a review".</summary>
+    public static string CountReviews(int count) =>
+        $"{TextLayout.Count(count, "change")} {(count == 1 ? "needs" : "need")} a review";
+
+    private static string DescribeDifferences(TwinReport report)
+    {
+        var subject = report.Baseline == TwinReport.Clear ? "encryption"
+            : report.Candidate == "new" ? "the new build"
+            : "the candidate";
+        var all = report.ListBugs().ConvertAll(bug => bug[0]);
+        var reviews = all.Count(one => report.Label(one) == ReportItem.Review);
+        var bugs = all.Count(report.Fails) - reviews;
+        var more = (bugs > 1 ? $", and {TextLayout.Count(bugs - 1, "more bug")}" : "")
+            + (reviews > 0 ? $"; {CountReviews(reviews)}" : "")
+            + (bugs == 0 && all.Count > 1 ? $", and {all.Count - 1} more" : "");
+        var fixes = report.Differences.Select(one => one.Fixes).OfType<string>().Distinct(StringComparer.Ordinal);
+        return all.FirstOrDefault() switch
+        {
+            null when report.Protocols is [{ Name: "lives" }] => $"{report.Equal} steps show nothing new",
+            null => $"{subject} changes none of {report.Equal} answers",
+            _ when bugs == 0 && reviews > 0 => $"{CountReviews(reviews)}, and no invariant is broken",
+            { Returns: { } id } first => $"{id} is back: {first.Cause}{more}",
+            { IsOfLife: true } first when bugs > 0 => $"{first.Cause}{more}",
+            { SharedExit: not null } first => $"both sides have a bug: {first.Cause}{more}",
+            { } first when bugs > 0 => $"{subject} changes answers: {first.Cause}{more}",
+            { } first when report.IsOpen(first) =>
+                $"{subject} changes answers, which no model shows to be wrong: {first.Cause}{more}",
+            _ when all.Find(one => one.IsApproved) is { } approved =>
+                $"{subject} changes answers as approved: {approved.Cause}{more}",
+            _ when fixes.Any() => $"{subject} fixes {string.Join(", ", fixes)}, and no other change needs a review",
+            var first => $"{subject} is only safer or has new features: {first.Cause}{more}",
+        };
+    }
+}

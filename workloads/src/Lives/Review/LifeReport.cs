@@ -1,0 +1,198 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Verdicts;
+
+namespace Elastickv.Jepsen.Workloads.Lives.Review;
+
+/// <summary>Turns the findings of lives into a report with one entry for each violation or change.</summary>
+/// <param name="empty">The comparison's settings, which say whether an unapproved change fails.</param>
+internal sealed class LifeReport(LifeFindings findings, TwinReport empty, ImmutableArray<ApprovalLine> approvals)
+{
+    /// <summary>The result is unknown if more than one in this many steps could not be compared.</summary>
+    private const int MaxUncomparedShare = 4;
+
+    /// <summary>Writes the disks and logs of a finding, and returns the name of their folder; null for none.</summary>
+    public Func<LifeTrial, string?> KeepFiles { get; init; } = _ => null;
+
+    /// <summary>Checks whether a finding fails the comparison once it is confirmed.</summary>
+    public bool Fails(LifeFinding finding) =>
+        !finding.Passes && (!empty.AllowsChanges || ChangeText.FindObjection(finding.Change) is not null);
+
+    public bool IsProven(LifeFinding finding) => finding.Ruling == Ruling.Fails && Fails(finding);
+
+    /// <summary>Finds a violation again in a shorter or plainer life; null if that life does not show it.</summary>
+    public LifeChange? FindAgain(LifeChange change, LifeTrial trial) => trial.Candidate[LifeOutcome.Violations]
+        .Select(violation => LifeChange.OfViolation(trial, violation))
+        .Where(one => change.IsViolation && FactChanges.Generalize(one.Now) == FactChanges.Generalize(change.Now))
+        .Where(one => change.Returns is null
+            ? trial.Base is null ? LifeBugs.Find(findings.Bugs.Open, one.Life, one.Now) is null : !one.IsIn(trial.Base)
+            : LifeBugs.Find(findings.Bugs.Closed, one.Life, one.Now)?.Id == change.Returns)
+        .Select(one => one with { Returns = change.Returns }).FirstOrDefault();
+
+    /// <summary>Describes a failure by the plainest life that has shown it, with its picture and its files.</summary>
+    public TwinDifference Illustrate(LifeChange change)
+    {
+        var examples = findings.ListExamples();
+        var shown = examples.Select(trial => FindAgain(change, trial)).LastOrDefault(one => one is not null) ?? change;
+        var steps = shown.Life.ListPrefixes().Select(life => life.Depth == shown.Life.Depth
+            ? shown.Trial
+            : examples.FindLast(trial => $"{trial.Life}" == $"{life}")).ToList();
+        return ChangeText.Describe(shown) with
+        {
+            Approval = change.Direction == Direction.Broken ? null : $"{change.Line}",
+            Frames = steps.Contains(null) ? [] : [.. steps.Select(trial => Draw(trial!))],
+            EvidenceFolder = KeepFiles(shown.Trial),
+        };
+    }
+
+    /// <summary>Adds the entries to a summary of the lives, with what is undecided or was not compared.</summary>
+    public TwinReport AddTo(TwinReport summary)
+    {
+        var (steps, all) = findings.DecideAll();
+        var (broken, entries) = (ListBroken(all).ConvertAll(Illustrate), ListChanges(all));
+        var fixes = findings.Fixes.Where(fix => !broken.Exists(back => back.Returns == fix.Key)).Select(DescribeFix);
+
+        // A failure that is not confirmed makes the result unknown, unless another one has decided it.
+        var open = all.Exists(IsProven) ? [] : all.Where(Fails).DistinctBy(one => one.Change.Entry).ToList();
+
+        // The base cannot be compared after a step that it lacks, however good the candidate is.
+        var skipped = steps.Count(step => step.Review is { IsCompared: false, Fork: not { Direction: Direction.New } });
+        string[] uncompared = skipped == 0
+            ? []
+            : [$"{skipped} of {steps.Count} steps, in which only invariants were checked after a difference"];
+        var isBlind = summary.Doubts.IsEmpty && skipped * MaxUncomparedShare > steps.Count;
+        var expired = approvals.Where(line => findings.IsShown(line) == false);
+        return summary with
+        {
+            Differences = [.. broken, .. entries, .. fixes],
+            Doubts =
+            [
+                .. summary.Doubts,
+                .. open.Select(DescribeDoubt),
+                .. Label(isBlind ? [$"over a quarter was not compared: {uncompared[0]}"] : []),
+            ],
+            HasUnconfirmed = open is not [],
+            NotCompared = [.. summary.NotCompared, .. Label([.. uncompared, .. ListLeftOut(steps, all)])],
+            Notes = [.. summary.Notes, .. Label(ListNotes(all))],
+            ExpiredExamples = [.. expired.Select(line => $"{line.Digest} {line.Example}")],
+        };
+    }
+
+    private static IEnumerable<string> Label(IEnumerable<string> lines) => lines.Select(LifeChange.Label);
+
+    private static bool IsProvenBroken(LifeFinding finding) =>
+        finding is { Ruling: Ruling.Fails, Change.Direction: Direction.Broken };
+
+    /// <summary>
+    /// Lists each proven violation once, the worst first. A later step of the same life counts only if it does worse
+    /// harm. So does an unconfirmed violation that chance cannot explain, lest an outage hide a reused nonce.
+    /// </summary>
+    private static List<LifeChange> ListBroken(List<LifeFinding> all)
+    {
+        var proven = all.Where(IsProvenBroken).Select(one => one.Change).ToList();
+        if (proven is [])
+            return [];
+        var worst = proven.Min(change => change.Rank);
+        var candidates = proven.Concat(all
+            .Where(one => one is { IsFirm: true, IsRacy: false, Change.IsViolation: true })
+            .Select(one => one.Change).Where(change => change.Rank.CompareTo(worst) < 0));
+        var listed = new List<LifeChange>();
+        foreach (var change in candidates.OrderBy(change => (change.Rank, change.Life.Depth)))
+        {
+            var lives = change.Life.ListPrefixes().ConvertAll(life => $"{life}");
+            if (!listed.Exists(one => one.Entry == change.Entry || lives.Contains($"{one.Life}")))
+                listed.Add(change);
+        }
+
+        return listed;
+    }
+
+    private static string DescribeDoubt(LifeFinding finding) => $"{ChangeText.Describe(finding.Change).Cause}, "
+        + $"in too few replays to be sure, after: {string.Join("; ", finding.Change.Life.Describe())}";
+
+    private static LifeFrame Draw(LifeTrial trial) =>
+        new(trial.Life.Describe().Last().Split(". ", 2)[1], trial.Base?.ToSide(), trial.Candidate.ToSide());
+
+    private static IEnumerable<string> ListLeftOut(List<(Life Life, StepReview Review)> steps, List<LifeFinding> all)
+    {
+        var missed = steps.Where(step => step.Review.Missed is not null)
+            .GroupBy(step => step.Review.Missed, step => step.Life, StringComparer.Ordinal)
+            .Select(same => $"{TextLayout.Count(same.Count(), "case")} in which {same.Key}, such as: {same.First()}");
+        var varying = all.Where(one => one is { Ruling: Ruling.Passes, Tally: { Trials: > 1 } tally }
+                && (tally.Hits < tally.Trials || tally.BaseHits % tally.Trials > 0))
+            .DistinctBy(one => $"{one.Change.Life}").Count();
+        return varying == 0
+            ? missed
+            : missed.Append($"{TextLayout.Count(varying, "difference")} that did not repeat, or that the base has too");
+    }
+
+    /// <summary>Lists one entry for each change. One in a life that is broken is only an effect of that.</summary>
+    private IEnumerable<TwinDifference> ListChanges(List<LifeFinding> all)
+    {
+        var ended = all.Where(IsProvenBroken).Select(one => $"{one.Change.Life}").ToHashSet(StringComparer.Ordinal);
+        var changes = all.FindAll(one => one is { IsFirm: true, Change.Direction: not Direction.Broken }
+            && (ended.Count == 0 || !one.Change.Life.ListPrefixes().Exists(life => ended.Contains($"{life}"))));
+        var isRed = changes.Exists(IsProven);
+        return changes.GroupBy(one => (one.Change.Entry, one.NeedsNoApproval, one.Passes, Fails(one)))
+            .Select(same => same.ToList()).Where(IsListed).Select(entry => Describe(entry, changes));
+
+        // Once one change is confirmed, all that have shown in every trial are listed, so that one run finds them all.
+        // A busy machine can make the base stall once, so a change that passes by itself must have recurred.
+        bool IsListed(List<LifeFinding> entry) => entry[0] switch
+        {
+            { Passes: false } => isRed || entry.Exists(one => one.Ruling == Ruling.Fails),
+            { ApprovedBy: not null } or { Change.Direction: Direction.New } => true,
+            _ => entry.Sum(one => one.Tally.Hits) > 1,
+        };
+    }
+
+    /// <summary>Describes the findings of one change, by the steadiest of them that has the shortest life.</summary>
+    private TwinDifference Describe(List<LifeFinding> entry, List<LifeFinding> all)
+    {
+        var first = entry.MinBy(one => (one.Ruling != Ruling.Fails, one.Tally.Hits < one.Tally.Trials))!;
+        var (change, items) = (first.Change, entry.Select(one => one.Change.Item).Distinct(StringComparer.Ordinal));
+        var described = (Fails(first) ? Illustrate(change) : ChangeText.Describe(change)) with { Items = [.. items] };
+        if (first.NeedsNoApproval)
+        {
+            var excuse = change.Fixes is { } id ? $"the fix of {id} explains it"
+                : first.HarmsBaseIn is { } life ? $"the same input harms only the base, in {life}"
+                : null;
+            return described with { Excuse = excuse, Wrong = null, Evidence = [], Reproduction = null };
+        }
+
+        // A change that already has a line keeps that line's example.
+        var known = all.Find(one => one.ApprovedBy is not null && one.Change.Entry == change.Entry)?.ApprovedBy;
+        return described with
+        {
+            Approval = $"{(known ?? change.Line).With(described.Items)}",
+            IsApproved = first.ApprovedBy is not null,
+        };
+    }
+
+    private TwinDifference DescribeFix(KeyValuePair<string, LifeTrial> fix)
+    {
+        var (id, trial) = fix;
+        var effect = LifeFindings.FindEffect(findings.Bugs.Gone.First(issue => issue.Id == id), trial.Life, trial.Base);
+        return ChangeText.DescribeFix(id, trial, effect!);
+    }
+
+    private IEnumerable<string> ListNotes(List<LifeFinding> all)
+    {
+        var passed = all.Where(one => one is { Ruling: Ruling.Passes, Change.IsViolation: true })
+            .Select(one => (one.Change, IsInBase: one.Tally.BaseHits > 0,
+                Open: LifeInvariants.FindOpen(one.Change, findings.Bugs)))
+            .ToLookup(one => one is { IsInBase: true, Open.Listing: not Listing.Open });
+        foreach (var change in passed[true].Select(one => one.Change).DistinctBy(change => change.Now))
+            yield return $"not listed, but also in the base: {LifeViolations.Describe(change.Now)} ({change.Life})";
+        if (ListIds(passed[false].Select(one => one.Open.Id)) is not "" and var known)
+            yield return $"known bugs seen: {known}";
+        var ahead = all.Where(one => one is { IsAhead: true, Tally.BaseHits: 0 });
+        if (ListIds(ahead.Select(one => LifeInvariants.FindOpen(one.Change, findings.Bugs).Id)) is not "" and var met)
+            yield return $"where it goes further than the base, the {empty.Candidate} build meets {met}";
+
+        static string ListIds(IEnumerable<string?> ids) =>
+            string.Join(", ", ids.OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
+    }
+}

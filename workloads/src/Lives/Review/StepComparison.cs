@@ -1,0 +1,186 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Verdicts;
+
+namespace Elastickv.Jepsen.Workloads.Lives.Review;
+
+/// <summary>Lists the changes in one trial of one step. It is a pure function of its arguments.</summary>
+/// <remarks>
+/// If the builds take different courses, that is the only change. Otherwise each error, query and fact is compared on
+/// its own. <see cref="Directions"/> says what each change means, and <see cref="StepReview"/> counts the trials.
+/// </remarks>
+internal sealed partial class StepComparison
+{
+    private const string Read = "read", Served = "served", OfRow = " of the row ";
+
+    private readonly LifeTrial _trial;
+    private readonly LifeOutcome _old, _now;
+    private readonly StepCourse _oldCourse, _course;
+    private readonly ImmutableHashSet<string> _ignored;
+
+    /// <summary>The kinds of violation that only the base has.</summary>
+    private readonly List<string> _spared;
+
+    private StepComparison(LifeTrial trial, ImmutableHashSet<string> ignored)
+    {
+        (_trial, _old, _now, _ignored) = (trial, trial.Base!, trial.Candidate, ignored);
+        (_oldCourse, _course, _spared) = (new(_old), new(_now), StepCourse.ListOwnHarms(_old, _now));
+    }
+
+    private Life Life => _trial.Life;
+
+    private string Subject => NameSubject(Life);
+
+    /// <summary>Matches a value of the form <c>r.3</c>, whose log entry is no key change.</summary>
+    [GeneratedRegex(@"^[rs]\.[0-9]", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Value { get; }
+
+    /// <param name="keysBefore">The candidate's <see cref="DigestKeys"/> before the step; null if unknown.</param>
+    /// <param name="ignored">What the changes of earlier steps hide.</param>
+    public static List<LifeChange> List(
+        LifeTrial trial, int? keysBefore, ImmutableHashSet<string> ignored, LifeBugs bugs)
+    {
+        if (!trial.Differs)
+            return [];
+        var step = new StepComparison(trial, ignored);
+        return step._oldCourse.IsSameAs(step._course) ? step.ListDetails(bugs) : [step.Fork(keysBefore, bugs)];
+    }
+
+    public static string NameSubject(Life life) => life.Step.IsStart ? "start" : life.Step.Subject;
+
+    /// <summary>Returns a digest of the sidecar and the logged key changes; null if the node does not serve.</summary>
+    public static int? DigestKeys(LifeOutcome outcome) =>
+        outcome[LifeOutcome.Status].Contains(LifeOutcome.Runs) && new StepCourse(outcome).Runs
+            ? string.Join('\n', outcome[LifeOutcome.Keys].Concat(
+                outcome[LifeOutcome.Entries].Where(entry => !Value.IsMatch(entry))))
+                    .GetHashCode(StringComparison.Ordinal)
+            : null;
+
+    /// <summary>Returns the error of each request that changes nothing, by its subject and its name.</summary>
+    private static Dictionary<(string Subject, string Name), string> ListRefusedReads(LifeOutcome outcome)
+    {
+        var errors = new Dictionary<(string, string), string>();
+        foreach (var (name, error) in outcome[LifeOutcome.Queries].Select(LifeViolations.Split))
+            errors[(name, name)] = error;
+        foreach (var (name, error) in outcome[LifeOutcome.Reads].Where(fact => !FactChanges.IsServed(fact))
+            .Select(LifeViolations.Split))
+            errors[(Read, name.Replace(" fails", "", StringComparison.Ordinal))] = error;
+        return errors;
+    }
+
+    private LifeChange Fork(int? keysBefore, LifeBugs bugs)
+    {
+        var (old, now) = StepCourse.Contrast(_oldCourse, _course);
+        var bug = _oldCourse.Exit is { } exit ? bugs.FindFixedExit(Life, exit) : null;
+        var direction = Directions.Decide(old, now, new()
+        {
+            IsStart = Life.Step.IsStart,
+            HasBadInput = Life.IsDamaged,
+            HarmsBase = _spared.Exists(kind => kind != LifeViolations.NotServing),
+            StallsBase = _spared.Contains(LifeViolations.NotServing),
+            StoresKeys = keysBefore is not null && keysBefore != DigestKeys(_now),
+            IsRefusedByBug = bug is not null,
+        });
+        return new(_trial, direction, Subject, direction == Direction.New ? Life.Step.Name : NameInput(direction))
+        {
+            Field = _course.Runs && _oldCourse.Field != LifeOutcome.Answer ? _oldCourse.Field : _course.Field,
+            Old = $"{_oldCourse}",
+            Now = $"{_course}",
+            IsIn = outcome => new StepCourse(outcome).IsSameAs(_course),
+            Forks = true,
+            IsRefusal = direction is Direction.Safer or Direction.Stricter && now is Ending.Refuses or Ending.Exits,
+            IsExit = _course.Exit is not null,
+            Fixes = direction == Direction.Safer ? bug?.Id : null,
+        };
+    }
+
+    /// <summary>Names the unrepaired faults, or else the phase. A lost guard is approved for one phase only.</summary>
+    private string NameInput(Direction direction) => Life.Input.IsEmpty || direction == Direction.Looser
+        ? string.Join(", ", Life.Input.Prepend($"phase {Life.PhaseName}"))
+        : string.Join(", ", Life.Input);
+
+    private List<LifeChange> ListDetails(LifeBugs bugs)
+    {
+        List<LifeChange> changes = [.. ListRewordings().OfType<LifeChange>()];
+        if (_course.Ending == Ending.Stalls)
+            return changes;
+        var (old, now) = (ListRefusedReads(_old), ListRefusedReads(_now));
+        changes.AddRange(old.Keys.Union(now.Keys).Order()
+            .Select(read => CompareRead(read, old.GetValueOrDefault(read), now.GetValueOrDefault(read)))
+            .OfType<LifeChange>());
+
+        // A harmed base is no reference for the state.
+        if (_spared is not [] && _course.Runs)
+            return [.. changes, SpareHarm()];
+        var oneSided = old.Keys.Union(now.Keys).Except(old.Keys.Intersect(now.Keys)).Select(read => read.Name);
+        var facts = new FactChanges(_trial, Subject, _ignored, [.. oneSided]).List();
+        return [.. changes, .. facts.Select(one =>
+            one with { Fixes = bugs.FindCorrection(Life, one.Field, one.Old, one.Now)?.Id })];
+    }
+
+    private LifeChange SpareHarm() => new(_trial, Direction.Safer, Subject, NameInput(Direction.Safer))
+    {
+        Field = LifeOutcome.Violations,
+        Old = string.Join("; ", _spared.Select(LifeViolations.Describe)),
+        Now = "no such violation",
+        IsIn = outcome => !StepCourse.ListHarms(outcome).Intersect(_spared, StringComparer.Ordinal).Any(),
+        Forks = true,
+    };
+
+    private IEnumerable<LifeChange?> ListRewordings()
+    {
+        if (!_course.Runs)
+        {
+            var words = $"{_course}";
+            return [Reword(_course.Field, $"{_oldCourse}", words, one => $"{new StepCourse(one)}" == words)];
+        }
+
+        var calls = _course.Calls.Select(call => Reword(
+            LifeOutcome.Answer, _oldCourse.Calls[call.Key], call.Value,
+            one => new StepCourse(one).Calls.GetValueOrDefault(call.Key) == call.Value));
+        return calls.Concat(_old[LifeOutcome.Writes].Zip(
+            _now[LifeOutcome.Writes],
+            (old, now) => Reword(LifeOutcome.Writes, old, now, one => one[LifeOutcome.Writes].Contains(now))));
+    }
+
+    private LifeChange? Reword(string field, string old, string now, Predicate<LifeOutcome> isIn) =>
+        old == now || Rewording.Describe(old, now) is var words && _ignored.Contains(words)
+            ? null
+            : new(_trial, Directions.Decide(Ending.Refuses, Ending.Refuses), "", words)
+            {
+                Field = field,
+                Old = old,
+                Now = now,
+                IsIn = isIn,
+                Hides = words,
+                IsExit = _course.Exit is not null,
+            };
+
+    /// <param name="old">The base's error; null if it serves the request.</param>
+    private LifeChange? CompareRead((string Subject, string Name) read, string? old, string? now)
+    {
+        var field = read.Subject == Read ? LifeOutcome.Reads : LifeOutcome.Queries;
+        if (old is not null && now is not null)
+            return Reword(field, old, now, one => ListRefusedReads(one).GetValueOrDefault(read) == now);
+        var direction = Directions.Decide(
+            old is null ? Ending.Accepts : Ending.Refuses, now is null ? Ending.Accepts : Ending.Refuses);
+        var (row, key) = (read.Name.Split(OfRow).ElementAtOrDefault(1), $"{direction} {read.Name}");
+        var isSpared = now is null && read.Subject == Read && _spared.Contains(LifeViolations.Unreadable);
+        if (isSpared || _ignored.Contains(key))
+            return null;
+
+        // The base has noticed that the row was changed without the key, so no build may serve it or hide it.
+        var isForged = row is not null && direction == Direction.Looser;
+        var item = NameInput(direction) + (row is null ? "" : $", row {row}");
+        return new(_trial, isForged ? Direction.Broken : direction, read.Subject, item)
+        {
+            Field = field,
+            Old = $"{read.Name}: {old ?? Served}",
+            Now = $"{read.Name}: {now ?? Served}",
+            IsIn = one => new StepCourse(one).Runs && ListRefusedReads(one).ContainsKey(read) == now is not null,
+            Hides = key,
+        };
+    }
+}

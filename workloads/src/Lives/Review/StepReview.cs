@@ -1,0 +1,104 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Verdicts;
+
+namespace Elastickv.Jepsen.Workloads.Lives.Review;
+
+/// <summary>What all trials of one step show, and what that means for the rest of its life.</summary>
+internal sealed record StepReview
+{
+    /// <summary>The review before the first step.</summary>
+    public static StepReview Start { get; } = new();
+
+    public ImmutableArray<LifeFinding> Findings { get; init; } = [];
+
+    /// <summary>Whether the builds are on different paths, so that only invariants can be checked.</summary>
+    public bool IsForked { get; init; }
+
+    /// <summary>The change that has forked the life; null if a step has missed its aim instead.</summary>
+    public LifeChange? Fork { get; init; }
+
+    /// <summary>The facts, queries and texts that earlier changes hide.</summary>
+    public ImmutableHashSet<string> Ignored { get; init; } = [];
+
+    /// <summary>Whether the builds' outcomes of this step were compared.</summary>
+    public bool IsCompared { get; init; } = true;
+
+    /// <summary>What did not happen, if this step has missed its aim.</summary>
+    public string? Missed { get; init; }
+
+    /// <summary>The fork's refusal, if this step shows that the refused input harms only the base.</summary>
+    public LifeChange? SparesBase { get; init; }
+
+    /// <summary>Counts the trials of a step, given the review of the step before it.</summary>
+    /// <param name="keysBefore">The candidate's <see cref="StepComparison.DigestKeys"/> before the step.</param>
+    public static StepReview Create(LifeRecord step, StepReview before, int? keysBefore, LifeBugs bugs)
+    {
+        // A trial that has let the timers run out is in another state, so only its exits count.
+        var paired = step.Trials.FindAll(trial => trial.Base is not null);
+        var plain = paired.FindAll(trial => trial.Kind != TrialKind.Rested);
+        var aimed = plain.FindAll(trial => trial.Missed is null);
+        var review = before with { Findings = [], Missed = null, SparesBase = null, IsCompared = !before.IsForked };
+        if (plain is [var first, ..] && aimed is [])
+            return review with { IsForked = true, IsCompared = false, Missed = first.Missed };
+        if (before.IsForked)
+        {
+            return Agrees(step, aimed, before.Ignored, bugs)
+                ? review with { IsForked = false, Fork = null, IsCompared = true }
+                : review with { SparesBase = FindHarmfulInput(before.Fork, aimed) };
+        }
+
+        // A later trial has more evidence, such as the nodes' logs.
+        var findings = Enumerable.Reverse(aimed)
+            .SelectMany(trial => StepComparison.List(trial, keysBefore, before.Ignored, bugs))
+            .DistinctBy(change => (change.Direction, change.Subject, change.Item, change.Now))
+            .Select(change => Count(change, change.IsExit ? paired.FindAll(one => one.Missed is null) : aimed, step))
+            .ToList();
+        var firm = findings.Where(one => one.IsFirm).Select(one => one.Change).ToList();
+
+        // An unsteady difference forks the life too, unless it would only excuse what follows.
+        var fork = firm.Find(change => change.Forks) ?? findings.Find(one =>
+            one is { Ruling: not Ruling.Passes, Change: { Forks: true, Direction: not Direction.Safer } })?.Change;
+        return review with
+        {
+            Findings = [.. findings.Select(one => ShareFix(one, firm))],
+            IsForked = fork is not null,
+            Fork = fork,
+            Ignored = before.Ignored.Union(firm.Select(change => change.Hides).OfType<string>()),
+            SparesBase = FindHarmfulInput(fork, aimed),
+        };
+    }
+
+    private static LifeFinding Count(LifeChange change, List<LifeTrial> trials, LifeRecord step)
+    {
+        var tally = new Tally(
+            trials.Count + step.CleanTrials,
+            trials.Count(one => change.IsIn(one.Candidate)),
+            trials.Count(one => change.IsIn(one.Base!)));
+        return new(change, tally, VerdictTable.Decide(Observation.StepChange, tally, Listing.None));
+    }
+
+    /// <summary>A fix that explains one fact explains all that it hides, such as the epochs of other fields.</summary>
+    private static LifeFinding ShareFix(LifeFinding finding, List<LifeChange> firm) =>
+        finding.Change is { Fixes: null, Hides: { } hidden }
+        && firm.Find(other => other.Fixes is not null && other.Hides == hidden) is { } explained
+            ? finding with { Change = finding.Change with { Fixes = explained.Fixes } }
+            : finding;
+
+    /// <summary>Checks whether both builds serve with the same keys and data again.</summary>
+    private static bool Agrees(
+        LifeRecord step, List<LifeTrial> trials, ImmutableHashSet<string> ignored, LifeBugs bugs) =>
+        trials is []
+            ? step.HasEqualKeys
+            : trials.TrueForAll(trial => LifeRecord.ServesWithKeys(trial.Base!)
+                && StepComparison.List(trial, keysBefore: null, ignored, bugs) is []);
+
+    private static LifeChange? FindHarmfulInput(LifeChange? fork, List<LifeTrial> trials) =>
+        fork is { IsRefusal: true, Life.IsDamaged: true } && (fork.Direction == Direction.Safer
+            || (trials is not [] && trials.TrueForAll(trial =>
+                StepCourse.ListOwnHarms(trial.Base!, trial.Candidate)
+                    .Exists(kind => kind != LifeViolations.NotServing))))
+            ? fork
+            : null;
+}

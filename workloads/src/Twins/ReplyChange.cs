@@ -1,0 +1,113 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Verdicts;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>Says what an approval of a changed reply must name.</summary>
+/// <remarks>
+/// Every item holds the base's side of the change, or an input that only one build refuses. So a line matches nothing
+/// once the base has the change, and its example need not be sent again.
+/// </remarks>
+internal static class ReplyChange
+{
+    private const int MaxFields = 4, MaxShown = 100;
+
+    /// <param name="again">The candidate's reply in another trial. If it differs, the reply counts as varying.</param>
+    public static ApprovalLine CreateLine(Suspect suspect, Reply? again)
+    {
+        var (protocol, sent) = (suspect.Sequence.Table.Protocol, suspect.Actual.Sent);
+        var (direction, isRejected) = (suspect.Direction, suspect.Opinion.IsRejected);
+
+        // A reply that a model rejects is never new or just reworded, and no wider line may cover it.
+        if (isRejected && direction is Direction.New or Direction.Reworded)
+            direction = Direction.Changed;
+
+        // If the contents differ, the request that shows it has not changed at all.
+        if (suspect.Writer is { } writer && writer != sent.Operation && direction is not Direction.Reworded)
+            direction = Direction.Changed;
+        var subject = direction == Direction.Reworded ? ""
+            : $"{protocol} {suspect.Writer ?? sent.Operation}{(isRejected ? " (rejected)" : "")}";
+        IEnumerable<string> items = direction switch
+        {
+            Direction.Reworded => [suspect.Words],
+            Direction.New => [sent.Operation],
+            Direction.Looser or Direction.Stricter when !isRejected => [NameInput(suspect)],
+            _ => ListFields(suspect, again).Select(field => field + NameContext(suspect)),
+        };
+        var example = $"{protocol}: {Clip($"{sent.Name} {sent.Arguments}")}";
+        return ApprovalLine.Create(direction, subject, items, example, ReplyFilter.EraseIds(suspect.Expected.Text));
+    }
+
+    /// <summary>
+    /// Names an admin call with its port and its cluster's state. Clients' requests are generated, so that no two
+    /// comparisons need send the same ones, and the guard's own words stand for them.
+    /// </summary>
+    public static string NameInput(Suspect suspect)
+    {
+        if (suspect.Sequence.Table.Protocol != RequestTable.Admin)
+            return $"requests that get \"{Clip(suspect.Guard)}\"{suspect.Sequence.Route.Description}";
+        var (sent, before) = (suspect.Actual.Sent, suspect.Sequence.Requests[..suspect.At]);
+        var steps = before.Where(row => !AdminRow.IsCall(row) && !row.IsSleep).ToList();
+        var state = steps.Take(1).Union(steps.TakeLast(1)).Select(row => $"{row.Operation} {row.Arguments}".Trim());
+        return $"{Clip(sent.Arguments)} at n{sent.Port.Node}:{sent.Port.Group} after {string.Join(", ", state)}"
+            + $", which gets \"{Clip(suspect.Guard)}\"";
+    }
+
+    private static string NameContext(Suspect suspect) => suspect.Sequence.Table.Protocol == RequestTable.Admin
+        ? ""
+        : (suspect.Writer ?? suspect.Actual.Sent.Operation) != suspect.Actual.Sent.Operation
+            ? $", in a later {suspect.Actual.Sent.Operation}{suspect.Sequence.Route.Description}"
+            : (suspect.Previous is { } previous ? $", after {previous}" : "") + suspect.Sequence.Route.Description;
+
+    private static IEnumerable<string> ListFields(Suspect suspect, Reply? again)
+    {
+        var (old, now, isOfIds) = (suspect.Expected, suspect.Actual, suspect.Changes.Any(change => change.IsOfId));
+        if (again?.Matches(now) == false)
+        {
+            var others = FieldChange.List(old.Value, again.Value).Select(one => one.Field);
+            var fields = suspect.Changes.Select(one => one.Field).Intersect(others, StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal);
+            return [$"{Clip(Show(old.Value))} now varies in: {string.Join(", ", fields)}"];
+        }
+
+        var changes = Compare(old.Value, now.Value, "").Distinct(StringComparer.Ordinal).Take(MaxFields + 1).ToList();
+        return changes.Count is > 0 and <= MaxFields && !suspect.Opinion.IsRejected
+            ? changes
+            : [Contrast(old.Value, now.Value)];
+
+        IEnumerable<string> Compare(JsonNode? one, JsonNode? other, string path) => (one, other) switch
+        {
+            _ when JsonNode.DeepEquals(one, other) => [],
+            (JsonObject left, JsonObject right) => left.Concat(right).Select(member => member.Key)
+                .SelectMany(key => $"{path}.{key}".TrimStart('.') switch
+                {
+                    var name when !left.ContainsKey(key) => [$"gains {name}"],
+                    var name when !right.ContainsKey(key) => [$"loses {name}"],
+                    var name => Compare(left[key], right[key], name),
+                }),
+            (JsonArray left, JsonArray right) when left.Count == right.Count =>
+                left.Zip(right).SelectMany(pair => Compare(pair.First, pair.Second, path)),
+            (JsonArray left, JsonArray right) =>
+                [.. ListOnly(right, left, $"{path} gains"), .. ListOnly(left, right, $"{path} loses")],
+            _ => [$"{path} {Contrast(one, other)}"],
+        };
+
+        IEnumerable<string> ListOnly(JsonArray own, JsonArray other, string verb) =>
+            own.Select(Show).Except(other.Select(Show), StringComparer.Ordinal).Select(item => $"{verb} {Clip(item)}");
+
+        string Contrast(JsonNode? one, JsonNode? other) => (Show(one), Show(other)) is var (before, after)
+            && TwinDifference.FormatChange(before, after) is var text && text != $"{before} -> {after}"
+                ? $"{text} #{ApprovalLine.Hash($"{before}\n{after}")[..6]}"
+                : $"{Show(one)} -> {Show(other)}";
+
+        string Show(JsonNode? value) =>
+            isOfIds ? ReplyJson.Format(value) : ReplyFilter.EraseIds(ReplyJson.Format(value));
+    }
+
+    /// <summary>Shortens a text, and adds a digest, so that texts which differ only further on stay apart.</summary>
+    private static string Clip(string text) =>
+        text.Length <= MaxShown ? text : $"{text[..MaxShown]}… #{ApprovalLine.Hash(text)[..6]}";
+}

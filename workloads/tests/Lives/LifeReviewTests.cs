@@ -1,0 +1,164 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
+using static Elastickv.Jepsen.Workloads.Tests.Lives.FakeBuilds;
+
+namespace Elastickv.Jepsen.Workloads.Tests.Lives;
+
+[TestFixture]
+internal sealed class LifeReviewTests
+{
+    private const string Stopped = "lone, bootstrap, write, stop";
+
+    [Test]
+    public async Task One_run_finds_every_change_and_one_approval_passes_them_all()
+    {
+        string[] damages = ["kek missing", "kek folder", "kek pipe", "sidecar torn", "sidecar loop", "sidecar blank"];
+        var cases = damages.Select(damage => $"{Stopped}, {damage}, start").ToArray();
+        var old = Refuse(damages, damage => $"{damage} is bad");
+        var now = Refuse(damages, damage => $"{damage} is unusable: see {damage.Replace(' ', '-')}");
+
+        var report = await RunAsync(old, now, "", cases);
+        var again = await RunAsync(old, now, Approve(report), cases);
+
+        Assert.That((report.Verdict, report.ListApprovals().Length), Is.EqualTo((Verdict.Invalid, damages.Length)));
+        Assert.That(again.Differences.Select(again.Label), Is.All.EqualTo("approved").And.Not.Empty);
+    }
+
+    [Test]
+    public async Task A_rewording_in_many_lives_is_one_line_and_is_replayed_in_full_only_once()
+    {
+        var (damages, runs) = (Enumerable.Range(1, 9).Select(size => $"kek size {size}").ToArray(), 0);
+        var reworded = Refuse(damages, _ => "the KEK file has another size");
+
+        var report = await RunAsync(
+            Refuse(damages, _ => "the KEK file has a wrong size"),
+            (life, earlier, outcome) =>
+            {
+                runs += life.IsDamaged && life.Has("kek") && earlier > 0 ? 1 : 0;
+                return reworded(life, earlier, outcome);
+            },
+            "",
+            [.. damages.Select(damage => $"{Stopped}, {damage}, start")]);
+
+        Assert.That(report.ListApprovals().Single().Items, Is.EqualTo(["\"a wrong\" -> \"another\""]));
+        Assert.That(runs, Is.LessThan(2 * damages.Length));
+    }
+
+    [Test]
+    public async Task An_approved_lost_guard_covers_no_other_input_or_phase()
+    {
+        string[] cases =
+        [
+            $"{Stopped}, kek mode 640, start", $"{Stopped}, kek mode 604, start", "lone, stop, kek mode 640, start",
+        ];
+        var strict = Refuse(["kek mode 640", "kek mode 604"], _ => "others can read the KEK");
+        var intended = Refuse(["kek mode 604"], _ => "others can read the KEK");
+        var approved = Approve(await RunAsync(strict, intended, "", cases[..2]));
+
+        var report = await RunAsync(strict, Correct, approved, cases);
+
+        Assert.That(
+            report.Differences.Single(report.Fails).Items,
+            Is.EquivalentTo(["phase B, kek mode 604", "phase N, kek mode 640"]));
+    }
+
+    [TestCase(true, ExpectedResult = "failed")]
+    [TestCase(false, ExpectedResult = "review")]
+    public async Task<string> A_refusal_is_followed_by_a_repair_and_a_read(bool destroysKeys)
+    {
+        var refusing = Refuse(["kek missing"], _ => "another reason");
+        var lossy = When(life => destroysKeys && life.Has("repair"), LifeOutcome.Violations, LifeViolations.Unreadable);
+
+        var report = await RunAsync(
+            Refuse(["kek missing"], _ => "no KEK"),
+            (life, earlier, outcome) => lossy(life, earlier, refusing(life, earlier, outcome)),
+            "",
+            $"{Stopped}, kek missing, start");
+
+        return report.Label(report.ListBugs()[0][0]);
+    }
+
+    [TestCase("kek missing, start", ExpectedResult = true)]
+    [TestCase("set version 9, start disabled", ExpectedResult = true)]
+    [TestCase("entry register cut 1, start", ExpectedResult = false)]
+    [TestCase("start, call rotate-raft key=1", ExpectedResult = false)]
+    [TestCase("start", ExpectedResult = false)]
+    public bool Only_damage_that_can_be_undone_is_repaired(string steps) =>
+        Life.Parse($"{Stopped}, {steps}").CanBeRepaired;
+
+    [TestCase(true, ExpectedResult = Verdict.Valid)]
+    [TestCase(false, ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> A_new_refusal_passes_if_a_later_life_shows_that_its_input_harms_the_base(bool harms)
+    {
+        var old = When(
+            life => harms && life.Has("set") && life.Stage == "BS", LifeOutcome.Violations, LifeViolations.ClearStore);
+
+        var report = await RunAsync(
+            old,
+            Refuse(["set active.storage 0"], _ => "no active key"),
+            "",
+            $"{Stopped}, set active.storage 0, start",
+            "lone, bootstrap, enable-storage, stop, set active.storage 0, start");
+
+        return report.Verdict;
+    }
+
+    [Test]
+    public async Task A_step_that_the_base_lacks_is_new_and_only_invariants_follow([Values] bool leaks)
+    {
+        var lacking = When(life => life.Step.Has("compressing"), LifeOutcome.Answer, LifeOutcome.Unimplemented);
+        var field = leaks ? LifeOutcome.Violations : LifeOutcome.Rows;
+        var gaining = When(life => life.Has("start compressing"), field, LifeViolations.ClearStore);
+
+        var report = await RunAsync(lacking, gaining, "", $"{Stopped}, start compressing, start");
+
+        Assert.That(report.Differences.Select(report.Label), Is.EqualTo([leaks ? "failed" : "new"]));
+    }
+
+    [Test]
+    public async Task A_case_that_misses_its_aim_is_named_and_not_compared()
+    {
+        Build missing = (life, _, outcome) => !life.Has("kek link") ? outcome
+            : outcome.Add(LifeOutcome.Keys, "key 9")
+                .Add(LifeOutcome.Missed, life.Step.IsStart ? ["nothing was held"] : []);
+
+        var report = await RunAsync(Correct, missing, "", $"{Stopped}, kek link, start, write");
+
+        Assert.That(report.Differences, Is.Empty);
+        Assert.That(report.NotCompared, Has.One.Contains("1 case in which nothing was held").And.One.Contains("2 of"));
+    }
+
+    [Test]
+    public async Task A_change_that_hides_most_steps_leaves_the_result_unknown()
+    {
+        var halting = When(life => life.Has("bootstrap") && life.Step.Name != "start", LifeOutcome.Stuck, "it waits");
+
+        var report = await CompareAsync(halting, Correct);
+
+        Assert.That(report.Doubts, Has.One.Contains("over a quarter"));
+    }
+
+    private static string Approve(TwinReport report) =>
+        new ApprovedChanges("file", "").Update(report, addsLooser: true);
+
+    private static Build Refuse(string[] damages, Func<string, string> reason) => (life, _, outcome) =>
+        life is { IsDamaged: true, Step.IsStart: true } && damages.Contains(life.Fault!.Step.Name)
+            ? outcome.Add(LifeOutcome.Status, LifeOutcome.Exits + reason(life.Fault.Step.Name))
+            : outcome;
+
+    private static async Task<TwinReport> RunAsync(Build old, Build now, string approved, params string[] cases)
+    {
+        await using var lane = new LifeLane(new FakeRunner(old), new FakeRunner(now));
+        var approvals = new ApprovedChanges("file", approved);
+        var comparison = new LifeComparison([lane], new([], []), TimeProvider.System)
+        {
+            Budget = TimeSpan.Zero,
+            MayOverrun = true,
+            Approvals = approvals.Lines,
+            Guards = [.. cases.Select(text => new GuardCase("test", text, Life.Parse(Life.Lone), Life.Parse(text)))],
+        };
+        return approvals.ApplyTo(await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None));
+    }
+}
