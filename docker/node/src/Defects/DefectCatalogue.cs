@@ -7,6 +7,7 @@ using Elastickv.Node.Defects.Disks;
 using Elastickv.Node.Defects.Envelopes;
 using Elastickv.Node.Defects.Groups;
 using Elastickv.Node.Defects.Leaks;
+using Elastickv.Node.Defects.Lifecycle;
 using Elastickv.Node.Defects.Nonces;
 using Elastickv.Node.Defects.Operators;
 using Elastickv.Node.Defects.Promises;
@@ -131,6 +132,14 @@ internal static class DefectCatalogue
         new RewriteIgnoresRotation(),
         new AbsentMemberSkipped(),
         new AbsentLearnerSkipped(),
+        new OnlyLeaderAsked(),
+        new SnapshotsForgotten(),
+        new OldVersionsSkipped(),
+        new RetirementNotStored(),
+        new RetiredWritersKept(),
+        new OldSidecarKept(),
+        new RewrapResetsEpochs(),
+        new RewrapUnchecked(),
         new VoteNotStored(),
         new OlderTermCounted(),
         new LeaseInWrongUnits(),

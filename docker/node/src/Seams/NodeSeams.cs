@@ -121,6 +121,8 @@ internal sealed record NodeSeams
     /// <summary>Reads the cursor from which re-encryption under a key resumes.</summary>
     public Func<IRowReader, uint, RewriteCursor> RewriteFrom { get; init; } = RewriteCursor.Read;
 
+    public bool RewritesOldVersions { get; init; } = true;
+
     public Func<string, RowStore> OpenRows { get; init; } = RowStore.Open;
 
     /// <summary>Wraps the Raft group used for writes forwarded by other nodes.</summary>

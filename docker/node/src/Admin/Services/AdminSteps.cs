@@ -67,6 +67,9 @@ internal sealed record AdminSteps
     /// <summary>Selects the members whose capabilities are checked before a cutover.</summary>
     public Func<GroupMember, bool> PollsForCutover { get; init; } = _ => true;
 
+    /// <summary>Whether a rewrap requires every member to report the next KEK.</summary>
+    public bool PollsForRewrap { get; init; } = true;
+
     /// <summary>Maps a registration request's epoch to the one that is used.</summary>
     public Func<uint, uint> ReadEpoch { get; init; } = epoch => epoch;
 

@@ -46,7 +46,7 @@ public sealed class EncryptionAdminService : IDisposable
         };
         _register = new RegisterMethod(state, _gate, proposer, writers, probe, steps);
         _cutovers = new CutoverMethods(state, _gate, proposer, cutover, writers, steps.Patience);
-        _rewrap = new RewrapMethod(state, _gate, proposer, capability);
+        _rewrap = new RewrapMethod(state, _gate, proposer, capability) { Polls = steps.PollsForRewrap };
         IEncryptionState kept = steps.Keeping(state);
         _retire = new RetireMethod(
             consensus, kept, _gate, proposer, (member, token) => steps.AskMember(probe, member, token));

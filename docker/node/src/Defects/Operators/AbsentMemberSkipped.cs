@@ -30,13 +30,15 @@ internal sealed class AbsentMemberSkipped() : Defect("absent-member-skipped", "D
         }
         catch (RpcException)
         {
-            return new StoreReport
-            {
-                FullNodeId = NodeIdentity.Of(member.Id).FullId,
-                ActiveStorageId = uint.MaxValue,
-                ActiveRaftId = uint.MaxValue,
-                RewriteFinished = true,
-            };
+            return AssumeUnused(member);
         }
     }
+
+    internal static StoreReport AssumeUnused(GroupMember member) => new()
+    {
+        FullNodeId = NodeIdentity.Of(member.Id).FullId,
+        ActiveStorageId = uint.MaxValue,
+        ActiveRaftId = uint.MaxValue,
+        RewriteFinished = true,
+    };
 }
