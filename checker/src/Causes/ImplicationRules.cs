@@ -33,6 +33,7 @@ internal static class ImplicationRules
         // A node encrypts as its sidecar says.
         new("sidecar-not-as-logged", Anywhere, "sidecar-differs"),
         new("sidecar-not-as-logged", SameNode, "retired-key", "key-missing"),
+        new("retirement-missed", Anywhere, "sidecar-differs"),
         new("sidecar-behind", Anywhere, "sidecar-differs"),
         new("sidecar-behind", SameNode, "sidecar-not-as-logged", "sealed-too-early", MechanismCatalogue.Cleartext),
 

@@ -126,8 +126,8 @@ internal static partial class StopProofs
             var log = DiskWalk.Entries(disk, new AuditNotes(), entry =>
             {
                 if (OpenedEntries.TryPlain(entry, keys, out var plain)
-                    && EncryptionEntry.WrappedKeysOf(plain) is [_, ..] all)
-                    material.Add((EncryptionEntry.Parse(plain)!.KeyId, string.Concat(all.Select(Convert.ToHexString))));
+                    && EncryptionEntry.KeysOf(plain) is [var first, ..] all)
+                    material.Add((first.Id, string.Concat(all.Select(key => Convert.ToHexString(key.Wrapped.Span)))));
             });
             isWhole |= log is { Files.Count: > 0, FirstSnapshot: <= 1 };
         }

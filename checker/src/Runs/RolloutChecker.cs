@@ -17,8 +17,6 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 {
     public const string Title = "rollout";
 
-    private const string Rewrap = "rewrap-keys";
-
     public string Name => Title;
 
     /// <summary>
@@ -39,7 +37,8 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var missing = open.Except(unsupported, StringComparer.Ordinal)
             .Select(action => Missing(action, LastFailure(ends[action])) with { Time = GaveUpAt(ends[action]) })
             .ToList();
-        var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
+        var rewrap = ends[KekRotation.Step].FirstOrDefault(end => Is(end, RolloutResult.Done));
+        var violations = IncompleteRewraps(run, rewrap).ToList();
         violations.AddRange(run.Timeline.Select(FindRefusal).OfType<Finding>());
 
         // Earlier releases did not require unsupported steps, and their runs keep their verdicts.
@@ -71,7 +70,9 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         ends.LastOrDefault() is { } last && !Is(last, RolloutResult.Done) ? last.Time : null;
 
     private static Finding Missing(string action, RunEvent? end) =>
-        new(CoverageKinds.StepNotDone, end is null ? $"The step {action} was not reached." : $"The step {action} did not complete: {end.Detail}.")
+        new(CoverageKinds.StepNotDone, end is null
+            ? $"The step {action} was not reached."
+            : $"The step {action} did not complete: {(end.Data as RolloutEnded)?.Refusal ?? end.Detail}.")
         {
             IsDoubt = true,
             Subject = action,
@@ -92,7 +93,8 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
     {
         foreach (var happened in run.Timeline.Where(happened => happened.Time >= rewrap?.Time))
         {
-            if (happened is not { Data: KeysNotRewrapped { HasApplied: true } keys, Nodes: [var node] })
+            if (happened is not { Data: KeysNotRewrapped { HasApplied: true } keys, Nodes: [var node] }
+                || (keys.UnderNextKek.IsEmpty && !KekRotation.IsPrepared(run, rewrap!.Time)))
                 continue;
             var message =
                 $"{node} applied an acknowledged rewrap, but still has data keys that only the old KEK can unwrap: "
@@ -101,7 +103,12 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         }
     }
 
+    /// <summary>
+    /// Reports a refused step. A retirement may also wait for the store's retention and the log's purge (spec §9),
+    /// which the suite cannot see, so its refusal only leaves the step undone.
+    /// </summary>
     private static Finding? FindRefusal(RunEvent end) => end.Data is RolloutEnded { Refusal: { } reason }
+        && !end.Name.StartsWith(KeyRetirement.Step, StringComparison.Ordinal)
         ? new Finding(RunKinds.StepRefused, $"A healthy cluster kept refusing {end.Name}: {reason}")
         {
             Time = end.Time,

@@ -72,5 +72,10 @@ internal static class ExposureKinds
         "after a rewrite, every version in every group is encrypted under the active key");
 
     public static readonly FindingKind LeftBehind = new(
-        "left-behind", "cleartext remains in unused parts of a file", "rewritten data leaves no cleartext behind");
+        "left-behind", "old cleartext is left over after a rewrite", "rewritten data leaves no cleartext behind");
+
+    public static readonly FindingKind FormerKeyCopied = new(
+        "former-key-copied",
+        "a file keeps a key that the sidecar has given up",
+        "a retired key, or a key under a replaced KEK, remains only in logs, stores and snapshots");
 }

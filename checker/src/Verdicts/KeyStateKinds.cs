@@ -67,8 +67,8 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind RegistryStray = new(
         "registry-stray",
-        "the writer registry names a key that no sidecar lists",
-        "writers register only under keys that exist")
+        "the writer registry names an unknown or retired key",
+        "the registry has writers only under keys that exist")
     {
         Meaning = "The writer registry lists keys that no sidecar has.",
     };
@@ -140,6 +140,14 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind RetiredKeyKept = new(
         "retired-key-kept", "a node keeps a retired key", "a retirement removes the key from every sidecar");
+
+    public static readonly FindingKind RetirementMissed = new(
+        "retirement-missed",
+        "a node that caught up by snapshot missed a retirement",
+        "a retirement removes the key from every sidecar");
+
+    public static readonly FindingKind KeyChanged = new(
+        "key-changed", "a rewrap changed a data key", "a rewrap changes only the wrapping of a key");
 
     public static readonly FindingKind RegistryNotLogged = new(
         "registry-not-logged",

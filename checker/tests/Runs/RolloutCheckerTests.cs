@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
+using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;
@@ -86,14 +87,40 @@ internal sealed class RolloutCheckerTests
         var result = Check(
             End("one", "done: so"),
             End("two", "done: so"),
+            RunEvent.Of(0, RunEventKind.FaultEnd, "new-kek", ["n2"], new FaultEnded("f1", null)),
             End("rewrap-keys", rewrap),
             RunEvent.Of(1, EffectObserved.Kind, "new-kek", ["n2"], keys));
 
         Assert.That(result.Verdict, Is.EqualTo(expected));
     }
 
+    [Test]
+    public void A_rewrap_may_keep_the_kek_if_a_node_never_got_the_next_one()
+    {
+        var keys = RunEvent.Of(1, EffectObserved.Kind, "new-kek", ["n2"], new KeysNotRewrapped([1, 2], [], true));
+
+        var result = Check(End("one", "done: so"), End("two", "done: so"), End("rewrap-keys", "done: so"), keys);
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+    }
+
+    [TestCase("retire-storage-key", Verdict.Unknown)]
+    [TestCase("rotate-storage", Verdict.Invalid)]
+    public void Only_a_retirement_may_be_refused_by_a_healthy_cluster(string step, Verdict expected)
+    {
+        var refused = new RolloutEnded(RolloutResult.NotDone) { Refusal = "still retained" };
+        var run = TestRun.Of([], []) with { Timeline = [RunEvent.Of(1, RunEventKind.RolloutEnd, step, [], refused)] };
+
+        var result = new RolloutChecker([step]).Check(run, CancellationToken.None);
+
+        Assert.That(result.Verdict, Is.EqualTo(expected));
+        Assert.That(result.Findings[0].Message, Does.Contain("still retained"));
+    }
+
     private static CheckResult Check(params RunEvent[] timeline) =>
-        new RolloutChecker(["one", "two"]).Check(new RunRecord { History = new History([]), Timeline = [.. timeline] }, CancellationToken.None);
+        new RolloutChecker(["one", "two"]).Check(
+            new RunRecord { History = new History([]), Nodes = ["n2"], Timeline = [.. timeline] },
+            CancellationToken.None);
 
     private static RunEvent End(string action, string detail) => new(0, RunEventKind.RolloutEnd, action, [], detail);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -12,12 +13,12 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
 /// Requests the retirement of a key that is still in use, or a rewrap under a KEK that some nodes lack. The leader must
-/// reject it (D-164 to D-166).
+/// reject it (D-164 to D-166), or rewrap under the KEK that they all have.
 /// </summary>
 internal sealed record AdminEarly : Fault
 {
     public const string Retirement = "a retirement of the key that old values are sealed under";
-    public const string Rewrap = "a rewrap under a KEK that not every node has";
+    public const string Rewrap = KekRotation.EarlyRewrap;
 
     private static readonly ImmutableArray<string> Ways = [Retirement, Rewrap];
 
@@ -57,8 +58,16 @@ internal sealed record AdminEarly : Fault
             return "the cluster has no keys yet";
         var refusal = await Repeat.UntilAsync(
             AskLeaderAsync, answer => answer is null, Pause, RetryDuration, scene.Time, cancellationToken);
-        scene.Evidence.Forbidden(leader, Way, refusal);
+        if (refusal is null && Way == Rewrap
+            && !await Repeat.UntilAsync(HasLeftKekAsync, Pause, RetryDuration, scene.Time, cancellationToken))
+            scene.Evidence.Harmless(leader, Way);
+        else
+            scene.Evidence.Forbidden(leader, Way, refusal);
         return null;
+
+        async Task<bool> HasLeftKekAsync(CancellationToken stop) =>
+            await SidecarKeys.ReadAsync(leader, stop) is not { } now
+            || now.OpenedBy(scene.Cluster.Kek).Length < now.Keys.Count;
 
         async Task<GrpcException?> AskLeaderAsync(CancellationToken stop)
         {

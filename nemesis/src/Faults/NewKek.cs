@@ -25,7 +25,7 @@ internal sealed record NewKek : NodeFault
 
     internal override FaultDescription Description => new()
     {
-        Name = "new-kek",
+        Name = KekRotation.Fault,
         Group = FaultGroup.Keys,
         Summary = "Restarts a node with a new KEK, beside the old one or instead of it. After a rewrap it must refuse "
             + "to start with only the old one.",

@@ -21,8 +21,8 @@ internal sealed class KeyOperationsMissed : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A retirement and a rewrap wait for learners too.", ["admin", "key-operations"]),
-        new("A snapshot brings the effects of the key operations that it covers.", ["sidecars", "refusals"]),
+        new("A retirement or a rewrap takes no key that a learner needs.", ["admin", "envelopes"]),
+        new("A follower that catches up by snapshot keeps no former key.", ["key-operations", "sidecars", "refusals"]),
     ];
 
     public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad().WithSnapshots();

@@ -9,8 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Re-encrypts old values and retires the old keys, after which no cleartext or old ciphertext may remain. Requires
-/// those admin calls.
+/// Re-encrypts old values and retires the old keys, after which no cleartext may remain. Requires those admin calls.
 /// </summary>
 internal sealed class RewriteAndRetire : Scenario
 {
@@ -24,10 +23,9 @@ internal sealed class RewriteAndRetire : Scenario
 
     public override ImmutableArray<Expectation> Expects =>
     [
-        new("A key is not retired while any node holds data encrypted under it.", ["admin", "refusals", "envelopes"]),
-        new(
-            "After the rewrite and a compaction, the old keys can be retired and no cleartext value remains.",
-            ["rollout", "canary-scan", "key-operations"]),
+        new("A key is not retired while a restart or a read may need it.", ["admin", "refusals", "envelopes"]),
+        new("Retired keys leave no copy and no writer.", ["rollout", "key-operations", "writer-registry"]),
+        new("No cleartext value remains.", ["canary-scan"]),
         new("Re-encryption changes no value.", ["linearizable", "durable", "replicas"]),
     ];
 

@@ -1,6 +1,8 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -84,6 +86,13 @@ internal sealed class KeyCalls(StepContext step)
         if (call.IsCutover)
             step.State =
                 step.State with { Audit = step.State.Audit.Reach(call.IsOfRaft ? Phase.Phase2 : Phase.Phase1) };
+
+        // The id of a retired key is in use again.
+        if (call is { Verb: KeyVerb.RotateStorage or KeyVerb.RotateRaft or KeyVerb.Register, Key: { } id })
+        {
+            var audit = step.State.Audit;
+            step.State = step.State with { Audit = audit with { Retired = audit.Retired.Remove(id) } };
+        }
     }
 
     /// <summary>Chooses a call's arguments from the sidecar of the node that will get it.</summary>
@@ -103,25 +112,22 @@ internal sealed class KeyCalls(StepContext step)
             return (async timeout => (await change.SendAsync(admin, timeout, stop)).Summary ?? LifeOutcome.Accepted,
                 change);
         var oldest = sidecar?.Keys.FirstOrDefault(one => one.Value.Purpose == KeyPurpose.Raft == call.IsOfRaft).Key;
+        var retired = call.Key ?? oldest ?? 0;
 
         // No Raft member answers at these addresses, but they are the cluster's own.
         string[] absent = [node.Addresses.S3, node.Addresses.Dynamo, node.Addresses.Redis];
         return (timeout => call.Verb switch
         {
             KeyVerb.Register => DescribeAsync(admin.RegisterWriterAsync(call.Key ?? active, writer, timeout, stop)),
-            KeyVerb.Rewrap => AcceptAsync(operations.RewrapAsync(timeout, stop)),
+            KeyVerb.Rewrap => AcceptAsync(operations.RewrapAsync(timeout, stop), audit =>
+                audit with { IsRewrapped = audit.IsRewrapped || HasNextKek(node) }),
             KeyVerb.Add => DescribeAsync(new RaftAdmin(port).AddLearnerAsync(who, absent[call.Port], timeout, stop)),
             KeyVerb.State => DescribeAsync(admin.GetSidecarStateAsync(timeout, stop)),
             KeyVerb.Resync => DescribeAsync(admin.ResyncSidecarAsync(writer.FullNodeId, timeout, stop), reply =>
                 $"epochs {string.Join(", ", reply.WriterRegistryForCaller.OrderBy(row => row.Key))}"),
-            _ => AcceptAsync(operations.RetireAsync(call.Key ?? oldest ?? 0, timeout, stop)),
+            _ => AcceptAsync(operations.RetireAsync(retired, timeout, stop), audit =>
+                audit with { Retired = audit.Retired.Add(retired) }),
         }, null);
-    }
-
-    private static async Task<string> AcceptAsync(Task call)
-    {
-        await call;
-        return LifeOutcome.Accepted;
     }
 
     private static async Task<string> DescribeAsync<T>(Task<T> call, Func<T, string>? describe = null)
@@ -129,6 +135,17 @@ internal sealed class KeyCalls(StepContext step)
         var reply = await call;
         return describe?.Invoke(reply) ?? LifeOutcome.Accepted;
     }
+
+    /// <summary>Awaits a key operation, and notes what the disks must show once it is accepted.</summary>
+    private async Task<string> AcceptAsync(Task call, Func<LifeAudit, LifeAudit> promise)
+    {
+        await call;
+        step.State = step.State with { Audit = promise(step.State.Audit) };
+        return LifeOutcome.Accepted;
+    }
+
+    private bool HasNextKek(ScriptedNode node) =>
+        node == step.Subject && step.State.Flags.Keks == KekFiles.Both && step.Cluster.Abilities.ReplacesKek;
 
     private KeyChangeCall? CreateChange(KeyCall call, WriterRegistryEntry writer)
     {
@@ -153,7 +170,9 @@ internal sealed class KeyCalls(StepContext step)
         DataKey CreateKey(uint id, uint? number, int? size)
         {
             const uint KeysPerStep = 1000;
-            var keys = step.Life.Has("rewrap") ? step.State.Keys with { Kek = step.Cluster.NextKek } : step.State.Keys;
+            var keys = step.Life.Has("rewrap") && step.State.Audit.HasUsedNextKek
+                ? step.State.Keys with { Kek = step.Cluster.NextKek }
+                : step.State.Keys;
             var wrapped = number is { } known && call.Edges is null
                 ? step.State.Audit.FindWrapped(known) ?? keys.Wrap(known)
                 : keys.Wrap((KeysPerStep * (uint)step.Life.Depth) + ++_newKeys, call.Edges);

@@ -29,6 +29,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
             await QueryAsync();
             DescribeSidecar();
             DescribeData();
+            CheckKeyOperations();
             if (!step.CanServe)
                 await new LifeClient(step).ReadWithoutQuorumAsync();
             else if (step.Leader == subject && _audit.Written is not [])
@@ -205,13 +206,23 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         }
     }
 
+    private void CheckKeyOperations()
+    {
+        if (step.Life.IsDamaged || !step.CanServe || _outcome[LifeOutcome.Stuck].Count > 0)
+            return;
+        var isRewritten = step.Life.Step.Action is ClusterStep.Rewrite && step.Life.Stage.Contains('S')
+            && _outcome[LifeOutcome.Answer].SetEquals([LifeOutcome.Accepted]);
+        foreach (var finding in _audit.CheckKeyOperations(disk, isRewritten).DistinctBy(one => one.Kind))
+        {
+            _outcome.Add(LifeOutcome.Violations, finding.Kind);
+            _outcome.Evidence.AddFailure(finding.Message, finding.File!);
+        }
+    }
+
     private void DescribeData()
     {
         _outcome.Add(LifeOutcome.Registry, disk.Registry.Where(row => IsSettled(row.KeyId)).Select(row =>
             $"key {row.KeyId}, {DecodedDisk.NameNode(row.Node)}: epoch {row.FirstSeen} to epoch {row.LastSeen}"));
-        var isRewritten = step.Life is { Step.Action: ClusterStep.Rewrite, IsDamaged: false }
-            && step.Life.Stage.Contains('S') && _outcome[LifeOutcome.Stuck].Count == 0
-            && _outcome[LifeOutcome.Answer].SetEquals([LifeOutcome.Accepted]);
         foreach (var (_, seal, plain) in disk.Rows)
         {
             var written = FindValue(plain);
@@ -220,11 +231,6 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
             if (written is not null || !step.Life.HasVoters)
                 _outcome.Add(LifeOutcome.Rows, $"{written?.Key ?? "another row"}: {seal}");
             _outcome.HasDecryptedValue |= written is not null && seal != DecodedDisk.Clear;
-            if (isRewritten && written is not null && seal == DecodedDisk.Clear)
-            {
-                _outcome.Add(LifeOutcome.Violations, LifeViolations.ClearStore);
-                _outcome.Evidence.AddFailure(written.Key, "it is still in cleartext after a finished rewrite");
-            }
         }
 
         foreach (var (seal, plain) in disk.Entries.Values)

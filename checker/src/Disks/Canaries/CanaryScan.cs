@@ -33,6 +33,7 @@ internal sealed class CanaryScan
         Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible)
         {
             ListedPerFile = run.ListsAllFindings ? AuditNotes.MostFindings : ScanTally.DefaultListedPerFile,
+            Old = new OldCleartext(run, Rewritten),
         };
     }
 

@@ -40,7 +40,8 @@ internal sealed class CanaryScanChecker : IConcurrentChecker
         var files = LastingLeaks.Deduplicate(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)
             .ToList();
-        var leaks = files.SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run)).ToList();
+        var leaks = files.SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run))
+            .Concat(OldCleartext.Describe(scan.Tally.Leftovers, run)).ToList();
         var doubts = FindInconclusive(run, scan, writers).Concat(OpaqueExports.Find(run, leaks, cancellationToken))
             .Select(doubt => doubt with { IsDoubt = true }).ToList();
         var verdict = leaks.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
@@ -82,17 +83,18 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
     {
         if (!run.CanUnwrap)
             return [];
+        using var known = new DiskKeys(run);
         var wrapped = run.Disks
             .SelectMany(Sidecars)
-            .SelectMany(file => SidecarReader.Read(file, out _)?.Keys ?? ImmutableSortedDictionary<uint, SidecarKey>.Empty)
-            .DistinctBy(entry => Convert.ToHexString(entry.Value.Wrapped.Span))
+            .SelectMany(file => WrappedKey.In(SidecarReader.Read(file, out _)))
+            .DistinctBy(entry => Convert.ToHexString(entry.Wrapped.Span))
             .ToList();
-        var keys = wrapped
-            .Select(entry => (entry.Key, Bytes: run.Unwrap(entry.Value.Wrapped.Span)))
+        var keys = wrapped.Concat(known.History.Wraps.Where(entry => known.IsRetired(entry.Id)))
+            .Select(entry => (entry.Id, Bytes: run.Unwrap(entry.Wrapped.Span)))
             .Where(entry => entry.Bytes is not null && GuessableKey.FindPattern(entry.Bytes) is null)
             .DistinctBy(entry => Convert.ToHexString(entry.Bytes!))
-            .Select(entry => new Marker(entry.Bytes, Canary: null, $"data key {entry.Key}"));
-        var controls = wrapped.Select(entry => new Marker(entry.Value.Wrapped, Canary: null, Secret: null));
+            .Select(entry => new Marker(entry.Bytes, Canary: null, $"data key {entry.Id}"));
+        var controls = wrapped.Select(entry => new Marker(entry.Wrapped, Canary: null, Secret: null));
         var keks = new[] { (run.Kek, "the KEK"), (run.NextKek, "the next KEK") }.Where(kek => kek.Item1.Length == KeyWrap.KeySize).Select(kek => new Marker(kek.Item1, Canary: null, kek.Item2));
 
         // A dummy KEK, such as zeros, occurs on any disk.

@@ -25,14 +25,20 @@ internal sealed class ScanTally(
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Node, string Label, Place Place), BitArray> _seen = [];
     private readonly Dictionary<DiskFile, FileLeaks> _leaks = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<DiskFile, FileLeaks> _leftovers = new(ReferenceEqualityComparer.Instance);
     private readonly SortedDictionary<int, Sighting> _unclear = [];
     private long _bytes;
 
     public int ListedPerFile { get; init; } = DefaultListedPerFile;
 
+    /// <summary>Tells which old cleartext is only left over after a rewrite. Without it, all of it is a leak.</summary>
+    public OldCleartext? Old { get; init; }
+
     public long Bytes => Interlocked.Read(ref _bytes);
 
     public IReadOnlyCollection<FileLeaks> Leaks => _leaks.Values;
+
+    public IReadOnlyCollection<FileLeaks> Leftovers => _leftovers.Values;
 
     /// <summary>
     /// The first occurrence of each apparent leak whose bytes could have a harmless source, such as a key name.
@@ -60,7 +66,7 @@ internal sealed class ScanTally(
                 return;
             }
 
-            LeaksOf(origin).Add(match.Needle, new Sighting(origin, markers[match.Needle], match.Reversed, layer));
+            LeaksOf(origin, rank).Add(match.Needle, new Sighting(origin, markers[match.Needle], match.Reversed, layer));
         }
     }
 
@@ -74,8 +80,9 @@ internal sealed class ScanTally(
         var rank = ranks[part.Value];
         if (rank < 0 || (IsAllowed(rank, origin) && !rewritten.Contains(origin.Image)) || (visible[part.Value] && markers[part.Value].Canary is not null))
             return;
+        var sighting = new Sighting(origin, markers[part.Value], Reversed: false, layer);
         lock (_lock)
-            LeaksOf(origin).Add(markers.Count + part.Value, new Sighting(origin, markers[part.Value], Reversed: false, layer) { Part = (part.Start, part.Length) });
+            LeaksOf(origin, rank).Add(markers.Count + part.Value, sighting with { Part = (part.Start, part.Length) });
     }
 
     /// <summary>Counts the distinct canaries of a phase found in a location, across all images.</summary>
@@ -87,10 +94,16 @@ internal sealed class ScanTally(
     /// <summary>Checks whether a positive control was found in an image.</summary>
     public bool HasControl(DiskImage image) => CountWhere(seen => IsOf(seen, image), marker => marker.IsControl) > 0;
 
-    private FileLeaks LeaksOf(Origin origin)
+    private FileLeaks LeaksOf(Origin origin, int rank)
     {
-        if (!_leaks.TryGetValue(origin.File, out var leaks))
-            _leaks[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, _leaks.Count < MaximumFiles ? ListedPerFile : 0);
+        var isLeftOver = IsAllowed(rank, origin) && Old?.IsLeftOver(origin.Image, origin.Place) == true;
+        var files = isLeftOver ? _leftovers : _leaks;
+        if (!files.TryGetValue(origin.File, out var leaks))
+        {
+            var listed = files.Count < MaximumFiles ? ListedPerFile : 0;
+            files[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, listed);
+        }
+
         return leaks;
     }
 

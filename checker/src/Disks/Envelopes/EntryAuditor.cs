@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -89,9 +90,12 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         }
 
         notes.Count("sealed-entries");
+        var isLeftOver = keys.IsRetired(envelope.KeyId) && !LiveData.Of(image).Contains(entry);
         if (keys.Ring.Find(envelope.KeyId) is not { } key)
         {
-            if (keys.MayExist(envelope.KeyId))
+            if (isLeftOver)
+                notes.Count("unopened-leftovers");
+            else if (keys.MayExist(envelope.KeyId))
                 notes.KeyNotKnown(image, entry.File, "entries in the Raft log", envelope.KeyId);
             else
                 Report(image, entry, EnvelopeKinds.KeyUnknown,
@@ -99,7 +103,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         }
 
-        if (!keys.IsListed(image, key.Id) && duties.IsSettled(image))
+        if (!isLeftOver && !keys.IsListed(image, key.Id) && duties.IsSettled(image))
             Report(image, entry, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Raft)

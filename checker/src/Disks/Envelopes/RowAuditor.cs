@@ -2,6 +2,7 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -88,6 +89,8 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
                 $"has an envelope with the invalid flag byte {envelope.Flag:x2}");
         else if (keys.Ring.Find(envelope.KeyId) is { } key)
             Open(source, row, envelope, key);
+        else if (IsLeftOver(source, row, envelope.KeyId))
+            notes.Count("unopened-leftovers");
         else if (keys.MayExist(envelope.KeyId))
             notes.KeyNotKnown(source.Image, source.File.Path, "rows", envelope.KeyId);
         else
@@ -110,12 +113,16 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
         _ => false,
     };
 
+    /// <summary>Checks whether a row under a retired key has been replaced, so that it needs no key.</summary>
+    private bool IsLeftOver(RowSource source, StoredRow row, uint key) =>
+        keys.IsRetired(key) && !LiveData.Of(source.Image).Contains(source, row);
+
     private void Unknown(RowSource source, StoredRow row, Unlisted format, string? kind = null) =>
         notes.UnknownFormat(source.Image, source.File.Path, row.Offset, format, AuditNotes.EveryKey, kind);
 
     private void Open(RowSource source, StoredRow row, Envelope envelope, KnownKey key)
     {
-        if (!keys.IsListed(source.Image, key.Id) && duties.IsSettled(source.Image))
+        if (!keys.IsListed(source.Image, key.Id) && duties.IsSettled(source.Image) && !IsLeftOver(source, row, key.Id))
             Report(source, row, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Storage)

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
-/// <summary>The data keys and cutover indexes from all sidecars of a run.</summary>
+/// <summary>The data keys and cutover indexes from all sidecars of a run, and the keys that it retired.</summary>
 internal sealed class DiskKeys : IDisposable
 {
     private readonly Dictionary<DiskImage, Sidecar> _sidecars = new(ReferenceEqualityComparer.Instance);
@@ -34,7 +34,12 @@ internal sealed class DiskKeys : IDisposable
 
         var duties = NodeDuties.Of(run);
         _isOneMissing |= run.Disks.Any(image => _moments.IsLast(image) && !duties.IsSettled(image) && !_sidecars.ContainsKey(image));
+        History = new KeyHistory(run);
+        AddHistory(run);
     }
+
+    /// <summary>Every wrapped key that the run is known to have had, and its retirements.</summary>
+    public KeyHistory History { get; }
 
     /// <summary>Every key that could be unwrapped.</summary>
     public KeyRing Ring { get; } = new();
@@ -88,6 +93,9 @@ internal sealed class DiskKeys : IDisposable
     /// </summary>
     public bool HasSidecars => _sidecars.Count > 0 && !_isOneMissing;
 
+    /// <summary>Checks whether a key may have been retired, so that only live data can still need it.</summary>
+    public bool IsRetired(uint keyId) => History.Retired.Contains(keyId);
+
     public NodeIdentity IdentityOf(DiskImage image) => _identities.Value[image];
 
     public Sidecar? SidecarOf(DiskImage image) => _sidecars.GetValueOrDefault(image);
@@ -99,6 +107,26 @@ internal sealed class DiskKeys : IDisposable
     public ulong AppliedIndexOf(DiskImage image) => IsDefaultGroup ? SidecarOf(image)?.RaftAppliedIndex ?? 0 : 0;
 
     public void Dispose() => Ring.Dispose();
+
+    /// <summary>
+    /// Reads the logs, and after a retirement adds the keys that no sidecar lists. Each added Raft key may reveal the
+    /// rotation to the next one.
+    /// </summary>
+    private void AddHistory(RunRecord run)
+    {
+        var listed = _sidecars.Values.SelectMany(WrappedKey.In).ToList();
+        History.Wraps.UnionWith(listed);
+        for (var known = -1; known < Ring.Keys.Count;)
+        {
+            known = Ring.Keys.Count;
+            foreach (var image in run.Disks.Where(_ => IsDefaultGroup))
+                History.AddLog(image, Ring);
+            if (History.MayHaveRetired)
+                Ring.Add(History.Wraps.Where(IsUnlisted), wrapped => run.Unwrap(wrapped.Span));
+        }
+
+        bool IsUnlisted(WrappedKey key) => !listed.Exists(other => other.Id == key.Id);
+    }
 
     private void Add(RunRecord run, DiskImage image, Sidecar sidecar)
     {

@@ -12,19 +12,19 @@ internal sealed class KeyRing : IDisposable
     private readonly List<KnownKey> _others = [];
     private byte[] _plaintext = new byte[4096];
 
-    /// <summary>
-    /// Adds every key of a sidecar that can be unwrapped. Where sidecars disagree about an id, each key is tried.
-    /// </summary>
-    public void Add(Sidecar sidecar, Func<ReadOnlyMemory<byte>, byte[]?> unwrap)
+    public void Add(Sidecar sidecar, Func<ReadOnlyMemory<byte>, byte[]?> unwrap) => Add(WrappedKey.In(sidecar), unwrap);
+
+    /// <summary>Adds every key that can be unwrapped. Where sidecars disagree about an id, each key is tried.</summary>
+    public void Add(IEnumerable<WrappedKey> keys, Func<ReadOnlyMemory<byte>, byte[]?> unwrap)
     {
-        foreach (var (id, key) in sidecar.Keys)
+        foreach (var (id, purpose, wrapped) in keys)
         {
-            if (unwrap(key.Wrapped) is not { } bytes)
+            if (unwrap(wrapped) is not { } bytes)
                 continue;
             var fingerprint = BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(bytes));
             if (_keys.TryGetValue(id, out var known) && (known.Fingerprint == fingerprint || _others.Exists(other => other.Id == id && other.Fingerprint == fingerprint)))
                 continue;
-            var opened = new KnownKey(id, key.Purpose, fingerprint, new AesGcm(bytes, Envelope.TagSize));
+            var opened = new KnownKey(id, purpose, fingerprint, new AesGcm(bytes, Envelope.TagSize));
             if (known is null)
                 _keys.Add(id, opened);
             else

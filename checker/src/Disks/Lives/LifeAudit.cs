@@ -1,13 +1,17 @@
 using System.Collections.Immutable;
 using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Formats.Wal;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Lives;
 
@@ -29,6 +33,15 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
 
     /// <summary>The data keys that a key service has unwrapped, by their wrapped form in Base64.</summary>
     public ImmutableDictionary<string, byte[]?> Served { get; init; } = ImmutableDictionary<string, byte[]?>.Empty;
+
+    /// <summary>The keys whose retirement was acknowledged.</summary>
+    public ImmutableHashSet<uint> Retired { get; init; } = [];
+
+    /// <summary>Whether a leader that had the next KEK has acknowledged a rewrap.</summary>
+    public bool IsRewrapped { get; init; }
+
+    /// <summary>Whether any sidecar has listed a key under the next KEK.</summary>
+    public bool HasUsedNextKek => Sidecars.SelectMany(WrappedKey.In).Any(key => FindKek(key.Wrapped) == 1);
 
     private ImmutableArray<Sidecar> Sidecars { get; init; } = [];
 
@@ -96,6 +109,28 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         }
 
         return found;
+    }
+
+    /// <summary>
+    /// Returns the findings of the <see cref="KeyOperationRules"/> for a node that has applied every acknowledged call.
+    /// The kind of each is one of the <see cref="LifeViolations"/>.
+    /// </summary>
+    /// <param name="isRewritten">Whether the node has just finished a rewrite.</param>
+    public IEnumerable<Finding> CheckKeyOperations(DecodedDisk disk, bool isRewritten)
+    {
+        if (disk.Sidecar is null || (Retired.IsEmpty && !IsRewrapped && !isRewritten))
+            return [];
+        var run = new RunRecord { History = new History([]), Disks = [disk.Image], Kek = Keks[0], NextKek = Keks[^1] };
+        var notes = new AuditNotes();
+        var rules = new KeyOperationRules(run, disk.Sidecar, [.. Sidecars.SelectMany(WrappedKey.In).Distinct()], notes);
+        if (isRewritten)
+            rules.CheckRewrite();
+        if (IsRewrapped)
+            rules.CheckRewrap(mustMove: true);
+        foreach (var key in Retired.Order())
+            rules.CheckRetirement(key);
+        rules.CheckCopies(Retired, namesAllowed: false);
+        return notes.Result().Findings.Where(finding => !finding.IsDoubt);
     }
 
     /// <summary>Returns the position among <see cref="Keks"/> of the KEK that unwraps a key, or -1.</summary>

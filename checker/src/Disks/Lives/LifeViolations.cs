@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Lives;
 
@@ -15,6 +16,13 @@ internal static class LifeViolations
     public const string ClearStore = "cleartext-in-store", ClearLog = "cleartext-in-log";
     public const string StorageNonce = "storage-nonce-reused", RaftNonce = "raft-nonce-reused";
 
+    private static readonly FindingKind[] OfKeyOperations =
+    [
+        KeyStateKinds.RetiredKeyNeeded, KeyStateKinds.KeyChanged, KeyStateKinds.RewrapIncomplete,
+        ExposureKinds.RewriteIncomplete, KeyStateKinds.RetiredKeyKept, ExposureKinds.FormerKeyCopied,
+        KeyStateKinds.RegistryStray,
+    ];
+
     /// <summary>The description of each kind, the most harmful first.</summary>
     public static ImmutableArray<(string Kind, string Meaning)> All { get; } =
     [
@@ -30,6 +38,7 @@ internal static class LifeViolations
         (LostPut, "an acknowledged RawPut is lost"),
         (LostSet, "an acknowledged SET is lost"),
         (Unreadable, "an acknowledged value cannot be read"),
+        .. OfKeyOperations.Select(kind => (kind.Name, kind.Mechanism!.What)),
         (Stops, "an undamaged node exits or refuses to start"),
         (PeerStops, "the other, undamaged node exits or refuses to start"),
         (NotServing, "an undamaged node does not serve"),
@@ -51,6 +60,7 @@ internal static class LifeViolations
         StorageNonce or RaftNonce => "each nonce is used once",
         ClearStore or ClearLog => "every value that is written after the cutover is encrypted",
         Stops or PeerStops or NotServing => "a node that is undamaged or repaired serves",
+        var name when Array.Find(OfKeyOperations, kind => kind.Name == name) is { } kind => kind.Mechanism!.Expected!,
         _ => "every acknowledged value can be read",
     };
 

@@ -17,6 +17,12 @@ internal static class OpenedEntries
     public static bool IsOfUnknownFormat(WalEntry entry, DiskKeys keys) =>
         UnknownFraming(entry, keys) is not null || (TryPlain(entry, keys, out var plain) && EntryFormat.Unknown(plain) is not null);
 
+    /// <summary>Whether an entry is encrypted under a retired key of which no record remains.</summary>
+    public static bool HasLostItsKey(WalEntry entry, DiskKeys keys) =>
+        keys.RaftCutover != 0 && entry.Index > keys.RaftCutover && entry.Type == 0
+        && RaftPayload.TryParse(entry.Data, out var payload) && Envelope.Fits(payload.Body)
+        && new Envelope(payload.Body).KeyId is var key && keys.IsRetired(key) && keys.Ring.Find(key) is null;
+
     /// <summary>
     /// Describes a log entry's framing or envelope version if the suite does not know it; otherwise returns null.
     /// </summary>

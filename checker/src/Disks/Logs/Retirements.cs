@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
@@ -9,13 +8,6 @@ namespace Elastickv.Jepsen.Checker.Disks.Logs;
 /// <summary>Detects key retirements, which remove a key from the sidecars and the writer registry.</summary>
 internal static class Retirements
 {
-    private static ReadOnlySpan<byte> RetireEntry => EncryptionEntry.RetirePrefix;
-
-    /// <summary>Checks whether the timeline or any Raft log contains a key retirement.</summary>
-    public static bool AreIn(RunRecord run, DiskKeys keys) =>
-        KeyRetirement.IsIn(run.Timeline) || run.Disks.SelectMany(image => KeyEntries.Of(image, keys).All)
-            .Any(entry => OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry));
-
     /// <summary>
     /// Maps each retired data key to the log index of its retirement. Omits key ids under which a writer registers
     /// later.
@@ -39,8 +31,5 @@ internal static class Retirements
     }
 
     private static uint? ReadKey(WalEntry entry, DiskKeys keys) =>
-        OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry)
-        && BinaryPrimitives.TryReadUInt32BigEndian(plain[RetireEntry.Length..], out var key)
-            ? key
-            : null;
+        OpenedEntries.TryPlain(entry, keys, out var plain) ? EncryptionEntry.FindRetiredKey(plain) : null;
 }

@@ -22,8 +22,8 @@ internal sealed class WrapNonces(RunRecord run, AuditNotes notes)
     {
         if (!OpenedEntries.TryPlain(entry, keys, out var plain))
             return;
-        foreach (var wrapped in EncryptionEntry.WrappedKeysOf(plain))
-            Add(wrapped, $"a key of entry {entry.Index}", image, entry.File);
+        foreach (var key in EncryptionEntry.KeysOf(plain))
+            Add(key.Wrapped, $"a key of entry {entry.Index}", image, entry.File);
     });
 
     /// <summary>Checks the key-wrapping nonces in a node's sidecar and in its temporary files and copies.</summary>

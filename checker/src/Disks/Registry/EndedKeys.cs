@@ -17,10 +17,12 @@ internal sealed class EndedKeys
     /// <param name="states">The registries of all nodes.</param>
     public EndedKeys(RunRecord run, DiskKeys keys, IEnumerable<RegistryState> states)
     {
-        if (!Retirements.AreIn(run, keys))
+        if (!keys.History.MayHaveRetired)
             return;
         _retiredAt = Retirements.FindCommitted(run, keys);
-        _isDropped = (node, key) => run.Disks.Any(image => image.Node == node && !keys.IsListed(image, key));
+        _isDropped = (node, key) =>
+            _retiredAt.ContainsKey(key)
+            || run.Disks.Any(image => (image.Node == node || keys.IsRetired(key)) && !keys.IsListed(image, key));
         foreach (var node in states.GroupBy(state => state.Image.Node, StringComparer.Ordinal))
         {
             var newest = node.OrderBy(state => state.Index).ThenBy(state => !state.IsSnapshot).Last();
@@ -40,6 +42,6 @@ internal sealed class EndedKeys
     public ulong? FindRetirement(RegistryState state, uint keyId) =>
         _retiredAt.TryGetValue(keyId, out var index) && index <= state.Index ? index : null;
 
-    /// <summary>Checks whether a registry has no rows for a key because the node retired that key.</summary>
+    /// <summary>Checks whether a registry has no rows for a key because that key was retired.</summary>
     public bool AreGone(RegistryState state, uint keyId) => _isDropped(state.Image.Node, keyId) && !state.Has(keyId);
 }

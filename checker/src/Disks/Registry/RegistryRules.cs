@@ -35,12 +35,12 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 Found(state, row, KeyStateKinds.RegistryEpochs,
                     $"says that {Describe(row)} was last seen in epoch {row.LastSeen}, before its first epoch, "
                         + $"{row.FirstSeen}");
-            if (row.LastSeen == 0 && AnnouncedKeys.Contains(row.KeyId))
-                continue;
             if (ended.FindRetirement(state, row.KeyId) is { } retired)
                 Found(state, row, KeyStateKinds.RegistryStray,
                     $"still lists {Describe(row)}, which log entry {retired} retired");
-            else if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId) && !ended.Contains(state.Image.Node, row.KeyId))
+            else if (keys.Ring.Find(row.KeyId) is null && !keys.MayExist(row.KeyId)
+                && !ended.Contains(state.Image.Node, row.KeyId)
+                && !(row.LastSeen == 0 && AnnouncedKeys.Contains(row.KeyId)))
                 Found(state, row, KeyStateKinds.RegistryStray, $"lists node {row.FullNode:x16} under key {row.KeyId}, which no sidecar lists");
         }
     }

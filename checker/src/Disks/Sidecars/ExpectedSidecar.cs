@@ -47,9 +47,10 @@ internal sealed class ExpectedSidecar
             expected._held.BeginLog();
             DiskWalk.Entries(image, ignored, (log, entry) =>
             {
-                // The keys may have changed at an entry of an unknown format, and at one that may not be what was committed there.
+                // The keys may have changed at an entry that cannot be read, or may not be what was committed there.
                 var isCommitted = committed.IsCommitted(entry);
                 if ((entry.Index >= known.FirstUnknown && OpenedEntries.IsOfUnknownFormat(entry, keys))
+                    || OpenedEntries.HasLostItsKey(entry, keys)
                     || (!isCommitted && (entry.Index <= lastCommitted || MayBeApplied(entry))))
                     expected._held.BeginLog();
                 else

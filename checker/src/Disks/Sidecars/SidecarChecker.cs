@@ -79,7 +79,7 @@ internal sealed class SidecarChecker : IChecker
         var own = read.FindAll(found => NodeDuties.Of(run).OwnsSidecar(found.Image));
         using var keys = new DiskKeys(run);
         var expected = ExpectedSidecar.Of(run, keys);
-        var mayRetire = Retirements.AreIn(run, keys);
+        var mayRetire = keys.History.MayHaveRetired;
         var wasRewrapped = run.Timeline.Any(happened => happened is { Kind: RunEventKind.RolloutAttempt, Name: "rewrap-keys" });
         return
         [

@@ -9,6 +9,9 @@ internal sealed record AdminReplied(AdminResult Result) : EventData
 
     public string? Message { get; init; }
 
+    /// <summary>True if the call was accepted, but was seen not to have the effect that makes it unsafe.</summary>
+    public bool? IsHarmless { get; init; }
+
     public override string Describe() => Result switch
     {
         AdminResult.Accepted => AdminAnswer.Accepted,

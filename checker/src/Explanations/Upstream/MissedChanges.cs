@@ -9,5 +9,8 @@ internal enum MissedChanges
     RaftKey = 2,
     StorageCutover = 4,
     RaftCutover = 8,
+
+    /// <summary>A retirement or a rewrap.</summary>
+    Cleanup = 16,
     Raft = RaftKey | RaftCutover,
 }

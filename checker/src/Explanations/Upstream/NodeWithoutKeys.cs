@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Runs;
@@ -101,6 +103,7 @@ internal sealed partial class NodeWithoutKeys(
             Signatures.ClearLog or Signatures.CorruptEntry =>
                 Lacks(MissedChanges.RaftCutover) && hasLed && WasWrittenMeanwhile(finding),
             "retired-key: raft-log" => Lacks(MissedChanges.RaftKey) && hasLed,
+            "retirement-missed" => Lacks(MissedChanges.Cleanup) && isOwn && window.Covers(time),
             "snapshot-header" => Lacks(MissedChanges.RaftCutover) && isOwn,
             "registry-missing" or "registry-lost" => isOwn && window.Covers(time),
             "replicas-differ" or "log-not-applied" or "log-not-applied: entries skipped"
@@ -151,11 +154,22 @@ internal sealed partial class NodeWithoutKeys(
             Add(MissedChanges.StorageCutover, entry.Name == "enable-storage-envelope"
                 && sidecar?.StorageEnvelopeActive != true);
             Add(MissedChanges.RaftCutover, hasRaftCutover && sidecar?.RaftCutover is null or 0);
+            Add(MissedChanges.Cleanup, sidecar is not null && KeepsFormerKeys(run, sidecar, entry));
         }
 
         return missed;
 
         void Add(MissedChanges change, bool isMissing) => missed |= isMissing ? change : MissedChanges.None;
+    }
+
+    private static bool KeepsFormerKeys(RunRecord run, Sidecar sidecar, RunEvent step)
+    {
+        if (step.Name == KekRotation.Step && KekRotation.IsPrepared(run, step.Time))
+            return sidecar.Keys.Values.All(key => KeyWrap.Unwrap(run.NextKek.Span, key.Wrapped.Span) is null);
+        if (!step.Name.StartsWith(KeyRetirement.Step, StringComparison.Ordinal))
+            return false;
+        using var keys = new DiskKeys(run);
+        return sidecar.Keys.Keys.Any(keys.IsRetired);
     }
 
     [GeneratedRegex(

@@ -1,7 +1,9 @@
+using System.Buffers.Binary;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
@@ -57,26 +59,33 @@ internal sealed record EncryptionEntry(
         _ => null,
     };
 
-    /// <summary>The wrapped data keys that a bootstrap or a rotation carries.</summary>
-    internal static List<byte[]> WrappedKeysOf(ReadOnlySpan<byte> payload)
+    /// <summary>The data keys that a bootstrap or a rotation carries.</summary>
+    internal static List<WrappedKey> KeysOf(ReadOnlySpan<byte> payload)
     {
-        // The number of bytes before each length-prefixed key.
-        int[] gaps = Parse(payload)?.Kind switch
+        // The number of bytes before each key's id, and between that id and the length-prefixed key.
+        (int Before, int After, KeyPurpose Purpose)[] layout = Parse(payload) switch
         {
-            EncryptionEntryKind.Bootstrap => [6, 4],
-            EncryptionEntryKind.Rotation => [8],
+            { Kind: EncryptionEntryKind.Bootstrap } => [(2, 0, KeyPurpose.Storage), (0, 0, KeyPurpose.Raft)],
+            { Kind: EncryptionEntryKind.Rotation } rotation => [(3, 1, rotation.Purpose)],
             _ => [],
         };
-        var keys = new List<byte[]>();
+        var keys = new List<WrappedKey>();
         var cursor = new ByteCursor(payload);
-        foreach (var gap in gaps)
+        foreach (var (before, after, purpose) in layout)
         {
-            if (cursor.TryTake(gap, out _) && cursor.TryUInt32(out var size) && cursor.TryTake((int)size, out var key))
-                keys.Add(key.ToArray());
+            if (cursor.TryTake(before, out _) && cursor.TryUInt32(out var id) && cursor.TryTake(after, out _)
+                && cursor.TryUInt32(out var size) && cursor.TryTake((int)size, out var key))
+                keys.Add(new WrappedKey(id, purpose, key.ToArray()));
         }
 
         return keys;
     }
+
+    /// <summary>The id of the key that an entry retires; null for any other entry.</summary>
+    internal static uint? FindRetiredKey(ReadOnlySpan<byte> payload) => payload.StartsWith(RetirePrefix)
+        && BinaryPrimitives.TryReadUInt32BigEndian(payload[RetirePrefix.Length..], out var key)
+            ? key
+            : null;
 
     private static EncryptionEntry? ParseRegistration(ref ByteCursor cursor) => TryWriter(ref cursor) is { } writer
         ? new EncryptionEntry(EncryptionEntryKind.Registration, KeyPurpose.Unspecified, writer.KeyId, [writer])

@@ -10,6 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 internal sealed class KeyOperationCheckerTests
 {
     private readonly ForgedCluster _cluster = new();
+    private readonly List<RunEvent> _before = [];
 
     private ForgedNode Node => _cluster["n1"];
 
@@ -33,6 +34,17 @@ internal sealed class KeyOperationCheckerTests
 
         Assert.That(
             Check(KeyPromise.Rewrapped, nextKek: next), skipsOne ? Is.EqualTo(["rewrap-incomplete"]) : Is.Empty);
+    }
+
+    [Test]
+    public void A_rewrap_must_use_the_next_KEK_only_if_all_have_it([Values("n1 n2", "n1 n2 n3")] string given)
+    {
+        var restarted = new FaultEnded("f1", null);
+        _before.Add(RunEvent.Of(0, RunEventKind.FaultEnd, "new-kek", [.. given.Split(' ')], restarted));
+
+        Assert.That(
+            Check(KeyPromise.Rewrapped, nextKek: _cluster.Bytes(32)).Distinct(),
+            given == "n1 n2" ? Is.Empty : Is.EqualTo(["rewrap-incomplete"]));
     }
 
     [Test]
@@ -95,7 +107,8 @@ internal sealed class KeyOperationCheckerTests
         var captured = new KeyOperationCaptured(promise, "after", 0) { Key = key };
         var run = _cluster.Run("after") with
         {
-            Timeline = [RunEvent.Of(1, RunEventKind.Note, "step", ["n1"], captured)],
+            Nodes = ["n1", "n2", "n3"],
+            Timeline = [.. _before, RunEvent.Of(1, RunEventKind.Note, "step", ["n1"], captured)],
             NextKek = nextKek,
         };
         var result = new KeyOperationChecker().Check(run, CancellationToken.None);

@@ -59,6 +59,7 @@ internal sealed class EventFormatTests
         new RolloutAttempted("Internal", "why"), new RolloutEnded(RolloutResult.Unsupported),
         .. Enum.GetValues<RolloutResult>().Select(result => new RolloutEnded(result) { Attempts = 2, Note = "note" }),
         new RunSubject("docker", "elastickv"), new SettingSeen("tables"), new SidecarKept("{}", 9),
+        new KeysListed("{}") { Retires = 2 },
         new SidecarObserved("n1", Own, null), new SidecarObserved("n1", Own, 9), new SleptAtPoints([new(Site, 5)]),
         new SnapshotInstalled(9, 4), new StepDropped("rewrap", "why"), new StoreFull(0), new SuiteStalled(2),
         new TimeOfDay(DateTimeOffset.UnixEpoch), new WaitExpired("w1", "a leader"), new WorkloadSkipped("bank", "why"),

@@ -13,6 +13,9 @@ internal interface IFaultEvidence
     /// <param name="refusal">The error; null if the node accepted the call.</param>
     void Forbidden(INode node, string call, GrpcException? refusal);
 
+    /// <summary>Records that such a call was accepted, but did not have the effect that makes it unsafe.</summary>
+    void Harmless(INode node, string call);
+
     /// <summary>Records that a node caught up by installing a snapshot.</summary>
     /// <param name="logged">The last entry of its log before.</param>
     /// <param name="snapshot">The last entry that its snapshot covers now.</param>

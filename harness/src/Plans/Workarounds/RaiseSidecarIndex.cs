@@ -38,6 +38,7 @@ internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSide
         Run.Record(RunEventKind.Note, SidecarKept.Note, [node.Id], kept);
 
         // The index is all that keeps a node from starting after it has skipped a key change by snapshot.
+        // A node that skipped only a retirement has every key that it needs.
         if (await HasMissedChangeAsync(own, snapshot, hasOwnFiles, stop))
         {
             Record(Used with { Failure = "its sidecar lacks a key change that its snapshot covers" }, node.Id);
@@ -72,6 +73,6 @@ internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSide
         }
 
         return _changes.Any(change =>
-            change.Key != KeyState.Of(own) && change.Value > own.RaftAppliedIndex && change.Value <= snapshot);
+            !KeyState.Of(own).Covers(change.Key) && change.Value > own.RaftAppliedIndex && change.Value <= snapshot);
     }
 }

@@ -17,7 +17,7 @@ internal static class FindingHarms
             "envelope-version", "double-envelope", "rebadged-row", "row-flags", "row-illegal", "key-unknown",
             "key-unwrap", "key-missing", "key-too-early", "sealed-too-early", "retired-key-needed",
             "rebuilt-without-key", "rewrap-incomplete", "sidecar-differs", "sidecar-behind", "sidecar-fell",
-            "sidecar-not-as-logged", "snapshot-header",
+            "sidecar-not-as-logged", "snapshot-header", "key-changed",
         ],
         [Harm.ExposesData] =
         [
@@ -25,7 +25,7 @@ internal static class FindingHarms
             "bytes-unexplained", "foreign-reply", "keys-missed", "key-guessable", "key-reused", "key-purpose",
             "retired-key", "retired-key-kept", "rewrite-incomplete", "nonce-reused", "nonce-unregistered",
             "nonce-too-early", "counter-fell", "shared-ciphertext", "epoch-fell", "epoch-behind", "registry-collision",
-            "sidecar-missing", "sidecar-mode", "started-in-spite",
+            "sidecar-missing", "sidecar-mode", "started-in-spite", "former-key-copied", "retirement-missed",
         ],
         [Harm.StopsNodes] =
         [

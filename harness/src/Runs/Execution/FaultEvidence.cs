@@ -19,6 +19,9 @@ internal sealed class FaultEvidence(Timeline timeline) : IFaultEvidence
             _ => new AdminReplied(AdminResult.Refused) { Status = $"{refusal.Status}", Message = refusal.Message },
         });
 
+    public void Harmless(INode node, string call) => timeline.RecordData(
+        RunEventKind.ForbiddenCall, call, [node.Id], new AdminReplied(AdminResult.Accepted) { IsHarmless = true });
+
     public void SnapshotInstalled(INode node, ulong logged, ulong snapshot) =>
         timeline.RecordData(RunEventKind.Note, RunNote.SnapshotInstalled, [node.Id], new SnapshotInstalled(snapshot, logged));
 

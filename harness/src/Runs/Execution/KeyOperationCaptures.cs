@@ -1,8 +1,10 @@
 using System.Globalization;
+using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
@@ -16,6 +18,18 @@ internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver cap
 
     private readonly HashSet<string> _captured = new(StringComparer.Ordinal);
     private int _operations;
+
+    /// <summary>Records the newest sidecar before a step that removes wrapped keys from it.</summary>
+    public async Task ListKeysAsync(RolloutStep step, CancellationToken stop)
+    {
+        if (PromiseOf(step.Action) is not (KeyPromise.Retired or KeyPromise.Rewrapped))
+            return;
+        var sidecars = await Task.WhenAll(faults.Scene.Cluster.Nodes.Select(node => node.ReadSidecarAsync(stop)));
+        if (sidecars.MaxBy(content => SidecarContent.Parse(content)?.RaftAppliedIndex) is not { } newest)
+            return;
+        var listed = new KeysListed(Encoding.UTF8.GetString(newest)) { Retires = step.RetiredKey };
+        faults.Timeline.RecordData(RunEventKind.Note, KeysListed.Note, [], listed);
+    }
 
     /// <summary>
     /// Captures disks after a completed key operation: all available nodes the first time, and one node for repeats,

@@ -262,6 +262,7 @@ internal sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver 
         if (!await run.Workarounds.BeforeStepAsync(step.Action, Readiness, stop) && run.Optional.TryDropRest(step))
             return;
         _awaited[step.Id] = $"the step {step.Action}";
+        await run.Results.ListKeysAsync(step, stop);
         var isUnlikely = _hasStepFailed || (!plan.Policy.BudgetsFaults && !LostNodes.IsEmpty);
         var limit = faults.Scene.Profile.ElectionTimeout(isUnlikely ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(

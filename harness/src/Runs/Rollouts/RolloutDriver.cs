@@ -84,7 +84,9 @@ internal sealed class RolloutDriver(
     internal async Task<bool> TakeAsync(
         RolloutStep step, TimeSpan limit, Action begun, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
     {
-        var (action, isRewrapped) = (step.Action, _done.Contains(RolloutAction.RewrapKeys));
+        var action = step.Action;
+        var isRewrapped = step.Key is not null && _done.Contains(RolloutAction.RewrapKeys)
+            && await Lifecycle!.UsesNextKekAsync(cancellationToken);
         var call = step.Key is { } key ? Lifecycle!.Create(action, key, isRewrapped) : calls[action];
         timeline.Record(RunEventKind.RolloutBegin, action);
         var first = await RepeatAsync(call, limit, begun, cancellationToken);

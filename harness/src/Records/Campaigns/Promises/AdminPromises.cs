@@ -99,7 +99,7 @@ internal static class AdminPromises
         {
             Risk = "A KEK that has leaked cannot be replaced safely.",
             Evidence = [new("key-operations", "keys", "keys opened with the new KEK")],
-            BrokenBy = ["rewrap-incomplete"],
+            BrokenBy = ["rewrap-incomplete", "key-changed", "former-key-copied: old KEK"],
             Needs = ["rewrap-keys", "new-kek"],
             Defect = "rewrap-skips-old-keys",
         },
