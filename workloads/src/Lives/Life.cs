@@ -74,8 +74,15 @@ internal sealed class Life
     public bool HasVoters => World is Voters or VoterGroups or ThreeVoters;
 
     /// <summary>The cluster and the rollout's progress, as guards.txt writes them.</summary>
-    public string PhaseName => (HasVoters ? (Size.Nodes > 2 ? "T" : "V") : IsPair ? "P" : "")
-        + (Size.Groups > 1 ? "G" : "") + (Stage is "" ? "N" : Stage);
+    public string PhaseName => World switch
+    {
+        Groups => "G",
+        Pair => "P",
+        Voters => "V",
+        VoterGroups => "W",
+        ThreeVoters => "T",
+        _ => "",
+    } + (Stage is "" ? "N" : Stage);
 
     /// <summary>The names of the faults that have not been repaired, in order.</summary>
     public ImmutableArray<string> Input => [.. ListFaults().Select(fault => fault.Step.Name).Reverse()];

@@ -72,6 +72,39 @@ internal sealed class RecordedChangeTests
             Is.EqualTo($"# why\n{report.ListApprovals().Single()}\n"));
     }
 
+    /// <summary>The candidate is the recorded base with one text replaced, wherever it shows.</summary>
+    [Category("Recorded")]
+    [TestCase("not leader", "this node does not lead")]
+    [TestCase("failed to load KEK from", "cannot read the KEK in")]
+    [TestCase("startup guards refused process start", "start refused")]
+    [TestCase("writer registry value is malformed", "the registry has a bad row")]
+    [TestCase("sidecar file is missing", "there is no sidecar")]
+    [TestCase("unsupported sidecar version", "the sidecar is too new")]
+    [TestCase("unknown key_id", "no such key")]
+    [TestCase("cluster already bootstrapped", "keys exist")]
+    [TestCase("unavailable due to compaction", "compacted")]
+    [TestCase("writer-registry has no row", "no registration")]
+    [TestCase("encrypted value failed integrity check", "stored value failed its authentication")]
+    public void A_rewording_needs_one_line(string old, string now)
+    {
+        using var folder = TemporaryFolder.Create("lives");
+        var path = RecordedChanges.Write(folder.Path, RecordedChanges.ListLines("keeps-epochs").SelectMany(Reword));
+
+        var report = LifeLog.Judge(path, Shipped, new("file", ""));
+        var approved = LifeLog.Judge(path, Shipped, new("file", $"{report.ListApprovals().Single()}"));
+
+        Assert.That((report.Verdict, approved.Verdict), Is.EqualTo((Verdict.Invalid, Verdict.Valid)));
+
+        IEnumerable<string> Reword(string line) =>
+            line.Split([",\"base\":", ",\"candidate\":"], StringSplitOptions.None) switch
+        {
+            [var start, var side, _] when line.StartsWith("{\"life", StringComparison.Ordinal) => Enumerable.Repeat(
+                $"{start},\"base\":{side},\"candidate\":{side.Replace(old, now, StringComparison.Ordinal)}}}",
+                side.Contains(old, StringComparison.Ordinal) ? Replays : 1),
+            _ => [line],
+        };
+    }
+
     /// <summary>
     /// Each splice gives the candidate one wrong step, in every trial, in a random life of an approved change.
     /// </summary>

@@ -59,6 +59,17 @@ internal sealed class ApproveCommandTests : IDisposable
         Assert.That(run.Output, Does.Contain(Reply).And.Contain($"elastickv-jepsen approve {folder}"));
     }
 
+    [TestCase("careful-u-126", ExpectedResult = ExitCode.Unknown)]
+    [TestCase("bad-u-129", ExpectedResult = ExitCode.Invalid)]
+    public async Task<int> A_damaged_report_hides_no_failure_of_the_lives(string name)
+    {
+        var folder = Store(name, $"{_folder}/twins");
+        await File.WriteAllTextAsync(Path.Combine(folder, TwinReport.FileName), "{");
+        await File.WriteAllTextAsync(Approved, "");
+
+        return (await RunAsync("judge", folder)).Code;
+    }
+
     [Test]
     public async Task A_lost_guard_needs_its_flag()
     {

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Twins;
 
@@ -60,9 +61,13 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             return;
         }
 
-        context.HasFailed |= report.Verdict == Verdict.Invalid;
+        context.HasFailed |= EndsSearch(report, context.Order);
         await context.Output.WriteLineAsync($"{report.Describe()}\n");
     }
+
+    /// <summary>A change for review skips no later stage, or the run after its approval could fail there.</summary>
+    private static bool EndsSearch(TwinReport report, CampaignOrder order) => report.Differences.Any(
+        one => report.Fails(one) && (order.FailsFast || report.Label(one) != ReportItem.Review));
 
     private static TwinRequest? Adjust(CampaignOrder order, TwinRequest usual) =>
         (usual.Tables is [] ? order.Kind.Lives : order.Kind.Answers)(order, usual);
@@ -116,7 +121,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 PrintFailures(unfinished, context.Output);
             }
 
-            context.HasFailed |= unfinished.Verdict == Verdict.Invalid;
+            context.HasFailed |= EndsSearch(unfinished, order);
         }
     }
 

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 
@@ -21,7 +22,16 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
     {
         var log = IsLog(path) ? path : Path.Combine(path, LifeLog.FileName);
         var lives = File.Exists(log) ? LifeLog.Judge(log, bugs, approved) : null;
-        return new(path, IsLog(path) ? null : TwinReport.Read(path), lives, approved);
+        try
+        {
+            return new(path, IsLog(path) ? null : TwinReport.Read(path), lives, approved);
+        }
+        catch (StoreException) when (lives is not null)
+        {
+            // The lives may still prove a failure.
+            var doubts = lives.Doubts.Add($"{TwinReport.FileName} is damaged");
+            return new(path, Stored: null, lives with { Doubts = doubts }, approved);
+        }
     }
 
     /// <summary>Lists the comparisons of two builds at or below a path, also in a CI job's archives.</summary>
