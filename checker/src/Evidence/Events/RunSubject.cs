@@ -67,6 +67,11 @@ internal sealed record RunSubject(string Driver, string Node) : EventData
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool CarriesLists { get; init; }
 
+    /// <summary>The build and the known issues that the project file names, each as <c>--OPTION=VALUE</c>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableArray<string>? OfProject { get; init; }
+
     /// <summary>
     /// The program paths given with <c>--allow-program</c>. They are never saved, so that a saved run cannot authorize
     /// running a program.

@@ -101,7 +101,9 @@ internal sealed partial class InitCommand
         if (!isWritten)
             return ["To change its jobs, replace it and any edits in it:", $"{replace} {string.Join(',', jobs)}"];
 
-        var costs = WorkflowTemplate.ListCosts(jobs);
+        var costs = WorkflowTemplate.ListCosts(jobs).Concat(jobs.Contains("fixed")
+            ? ["The job fixed tests nothing until you record a fix with known-issue --fixed, or add a reproduction."]
+            : []);
         if (parsed.GetValue(_jobs) is null)
             return ["To begin with one short job instead:", $"{replace} fixed", .. costs];
         return WorkflowTemplate.Names.FirstOrDefault(name => !jobs.Contains(name)) is { } next

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Points;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
@@ -117,8 +118,10 @@ internal sealed class ReproCommand
 
         if (issues is [] && !bisects && parsed.GetValue(_against) is null)
         {
-            await output.WriteLineAsync("Nothing to test yet: no bug is marked as fixed, and the project has no "
-                + "reproductions. See known-issue --fixed and --reproductions.");
+            // A green job would otherwise hide that it has tested nothing.
+            await output.WriteLineAsync((Annotations.IsGitHubActions ? "::warning::" : "Warning: ")
+                + "Nothing was tested: no bug is marked as fixed, and the project has no reproductions. "
+                + "See known-issue --fixed and --reproductions.");
             return ExitCode.Valid;
         }
 
@@ -188,7 +191,7 @@ internal sealed class ReproCommand
         var session = new ReproSession(build, output, stop)
         {
             Known = known,
-            BuildOptions = [.. ReplayCommand.Options(known.RecordIn(template.Subject) with { Previous = null })],
+            BuildOptions = [.. ReplayCommand.ReproOptions(known.RecordIn(template.Subject))],
             Mark = new Provenance([template.Subject], Started: null).Mark,
         };
         if (parsed.GetValue(_against) is not { } name)

@@ -72,6 +72,19 @@ internal sealed class ReproCommandTests
         Assert.That(run.Output, Does.Contain("u-97.txt").And.Contain("own.txt"));
     }
 
+    [Test]
+    public async Task A_job_without_regression_tests_and_init_say_that_it_tests_nothing()
+    {
+        using var folder = new TestFolder();
+
+        var init = await CommandLineRun.OfAsync("init", folder.Path, "--workflow", "o/r@v1", "--jobs", "fixed");
+        var run = await CommandLineRun.OfAsync("repro", "--fixed", "--project", folder.At("jepsen.json"));
+
+        Assert.That(init.Output, Does.Contain("fixed tests nothing until"), init.Error);
+        Assert.That(run.Output, Does.Match("(?i)warning.*Nothing was tested"), run.Error);
+        Assert.That(run.Code, Is.Zero);
+    }
+
     [TestCase("scenario.json", ExpectedResult = 254)]
     [TestCase("deeper/incr.req", ExpectedResult = 254)]
     [TestCase("listed.json", ExpectedResult = 0)]

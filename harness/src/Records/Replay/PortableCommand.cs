@@ -9,8 +9,8 @@ internal static partial class PortableCommand
         ["scenario", "repro", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
 
     /// <summary>
-    /// Makes a command's file paths relative. Files in the checkout keep their location; others are assumed to be in
-    /// the working directory.
+    /// Makes a command's file paths relative. A file that exists keeps its location, unless only a GitHub runner has
+    /// it. Others outside the checkout are assumed to be in the working directory.
     /// </summary>
     /// <param name="command">As <see cref="ShellWords"/> formats it.</param>
     /// <param name="checkout">The folder that the reader has a copy of.</param>
@@ -34,8 +34,13 @@ internal static partial class PortableCommand
         var path = word.TrimStart('$', '\'');
         if (!path.StartsWith('/'))
             return word;
-        var start = path.StartsWith($"{checkout}/", StringComparison.Ordinal) ? checkout.Length : path.LastIndexOf('/');
-        return $"{word[..^path.Length]}.{path[start..]}";
+        var relative = IsIn(checkout) ? $".{path[checkout.Length..]}"
+            : File.Exists(path.TrimEnd('\'')) && !IsIn(Environment.GetEnvironmentVariable("RUNNER_TEMP"))
+                ? Path.GetRelativePath(checkout, path)
+                : $".{path[path.LastIndexOf('/')..]}";
+        return word[..^path.Length] + relative;
+
+        bool IsIn(string? folder) => folder is not null && path.StartsWith($"{folder}/", StringComparison.Ordinal);
     }
 
     [GeneratedRegex(

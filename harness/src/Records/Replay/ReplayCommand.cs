@@ -30,6 +30,20 @@ internal static class ReplayCommand
         .. KnownIssueOptions(subject),
     ];
 
+    /// <summary>Returns the options that <c>repro</c> needs in addition to the project file's.</summary>
+    public static IEnumerable<string> ReproOptions(RunSubject subject)
+    {
+        var project = subject.OfProject ?? [];
+        var lists = project.Where(word => word.StartsWith("--known-issues=", StringComparison.Ordinal));
+
+        // Lists on the command line replace those of the project, and its fixed bugs too.
+        var hasOwnLists = !lists.SequenceEqual(subject.Lists.Select(list => $"--known-issues={list}"));
+        return Options(subject with { Previous = null, AcceptsKnown = false }).Chunk(2)
+            .Where(pair => !project.Contains(string.Join('=', pair))
+                || (hasOwnLists && pair[0] is "--known-issues" or "--drop-known"))
+            .SelectMany(pair => pair);
+    }
+
     /// <summary>
     /// Drops known-issue lists that are stored with the run, and reduces binary paths that do not exist locally to file
     /// names.

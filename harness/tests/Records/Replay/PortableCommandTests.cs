@@ -13,4 +13,15 @@ internal sealed class PortableCommandTests
         string option, string value, string expected) => Assert.That(
         PortableCommand.Format(ShellWords.Join(["/ci/my temp/elastickv-jepsen", option, value]), "/ci/repo"),
         Is.EqualTo(ShellWords.Join(["elastickv-jepsen", option, expected])));
+
+    [Test]
+    public void A_binary_beside_the_checkout_is_still_found([Values("node", "my node")] string name)
+    {
+        using var folder = new TestFolder();
+        File.WriteAllText(folder.At(name), "");
+
+        Assert.That(
+            PortableCommand.Format(ShellWords.Join(["j", "--node-binary", folder.At(name)]), folder.At("repo")),
+            Is.EqualTo(ShellWords.Join(["j", "--node-binary", $"../{name}"])));
+    }
 }

@@ -139,7 +139,9 @@ internal sealed class ClusterOptions
     }
 
     private RunSubject Name(ParseResult parsed, DriverChoice driver) =>
-        Subjects.Name(driver.Driver, parsed.GetValue(_nodeBinary), parsed.GetValue(_image), parsed.GetValue(_commit));
+        Subjects.Name(driver.Driver, parsed.GetValue(_nodeBinary), parsed.GetValue(_image), parsed.GetValue(_commit))
+            with
+        { OfProject = ProjectOptions.ListDefaults(parsed, "node-binary", "image", "known-issues", "drop-known") };
 
     public static Option<bool> CreateVerboseOption() => new("--verbose")
     {

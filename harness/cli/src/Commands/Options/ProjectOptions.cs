@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Elastickv.Jepsen.Cli.Commands.Help;
@@ -51,6 +52,15 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         [.. (parsed.GetValue(option) ?? []).SkipLast(CountSupplied(parsed, option))];
 
     public static ProjectFile? FindSource(ParseResult parsed) => (parsed.Configuration as ProjectOptions)?.Source;
+
+    /// <summary>
+    /// Lists these keys of the project file as options. Returns null unless a command finds that file by itself.
+    /// </summary>
+    public static ImmutableArray<string>? ListDefaults(ParseResult parsed, params string[] keys) =>
+        FindSource(parsed) is { } project && !IsGiven(parsed, OptionName)
+            ? [.. project.Entries.Where(entry => keys.Contains(entry.Key.Name))
+                .SelectMany(entry => entry.Values, (entry, value) => $"{entry.Key.Option}={value}")]
+            : null;
 
     /// <summary>Parses a correct command line again, with what the project file adds to it.</summary>
     public static ParseResult Apply(ParseResult parsed, string[] args)
