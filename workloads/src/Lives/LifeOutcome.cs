@@ -110,6 +110,12 @@ internal sealed class LifeOutcome
         return json;
     }
 
+    /// <summary>Puts a violation into words. A node that does not serve is described by what it waits for.</summary>
+    public string Describe(string violation) =>
+        violation == LifeViolations.NotServing && this[Stuck].Concat(this[Writes]).FirstOrDefault() is { } reason
+            ? $"{LifeViolations.Describe(violation)}: {reason}"
+            : LifeViolations.Describe(violation);
+
     public LifeSide ToSide() => new(Nodes, _facts.Where(one => one.Value.Count > 0)
         .ToImmutableSortedDictionary(one => one.Key, one => one.Value.ToImmutableArray(), StringComparer.Ordinal));
 

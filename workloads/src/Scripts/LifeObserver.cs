@@ -21,7 +21,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
     private readonly LifeOutcome _outcome = step.Outcome;
     private readonly LifeAudit _audit = step.State.Audit;
 
-    public async Task<LifeOutcome> ObserveAsync(TrialKind kind)
+    public async Task<LifeOutcome> ObserveAsync(bool keepsEvidence)
     {
         var subject = step.Subject;
         if (subject is { IsRunning: true, IsMember: true })
@@ -64,7 +64,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         var output = string.Join('\n', subject.Exit?.Output ?? []);
         _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, output, _outcome.Evidence.AddFailure));
         await step.TakeLogsAsync();
-        if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0 || kind != TrialKind.First)
+        if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0 || keepsEvidence)
             KeepEvidence();
         return _outcome;
     }

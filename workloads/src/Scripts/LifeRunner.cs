@@ -36,6 +36,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
 
     public ReflectiveClient Client { get; init; } = new();
 
+    /// <summary>Whether every outcome comes with its logs and disks, and not only a violation or a replay.</summary>
+    public bool KeepsEvidence { get; set; }
+
     /// <summary>Whether the running nodes have had requests since their files were copied.</summary>
     public bool IsCopyStale { get; set; }
 
@@ -131,7 +134,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
             Store(state = _running.State);
         }
 
-        return disk is null ? _running!.Outcome : await new LifeObserver(_running!, disk).ObserveAsync(kind);
+        return disk is null
+            ? _running!.Outcome
+            : await new LifeObserver(_running!, disk).ObserveAsync(KeepsEvidence || kind != TrialKind.First);
     }
 
     /// <summary>Takes a step, and returns the subject's disk after it; null if the step only changes copies.</summary>

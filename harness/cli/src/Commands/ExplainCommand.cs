@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -27,7 +28,8 @@ internal static class ExplainCommand
         command.SetAction(parsed => parsed.InvocationConfiguration.Output.WriteLine(parsed.GetRequiredValue(directory) switch
         {
             var id when !Path.Exists(id) && ExplainIssue(id, known.Read(parsed)) is { } report => report,
-            var path when NewCauses.IsCampaign(path) => ExplainCampaign(path, known.Read(parsed), faults),
+            var path when NewCauses.IsCampaign(path) || TwinReport.Read(path) is not null =>
+                ExplainCampaign(path, known.Read(parsed), faults),
             var path => ExplainRun(path, faults),
         }));
         return command;
@@ -53,12 +55,13 @@ internal static class ExplainCommand
 
     /// <summary>
     /// Formats one bug report per new failure cause in a campaign, using the shortest run that shows the cause.
+    /// The folder of a comparison or of a failed life has no runs.
     /// </summary>
     private static string ExplainCampaign(string directory, KnownIssueChoice known, ImmutableArray<Fault> faults)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         var reports = StageExplanations.List(directory, known);
-        foreach (var (run, verdict) in NewCauses.OfCampaign(directory))
+        foreach (var (run, verdict) in NewCauses.IsCampaign(directory) ? NewCauses.OfCampaign(directory) : [])
         {
             var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Key));
             if (!causes.IsEmpty)
@@ -66,7 +69,7 @@ internal static class ExplainCommand
         }
 
         return reports.Count == 0
-            ? "There is nothing to explain: the campaign has no new cause. Its summary.txt says what is unknown."
+            ? "There is nothing to explain: it has no new cause. Its summary.txt or twins.txt says what is unknown."
             : string.Join("\n\n---\n\n", reports);
     }
 }

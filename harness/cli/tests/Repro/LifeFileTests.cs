@@ -31,6 +31,30 @@ internal sealed class LifeFileTests
         Assert.That(run.Code, Is.EqualTo(code), run.Output + run.Error);
     }
 
+    [Test]
+    public async Task A_failed_life_is_kept_up_to_the_step_that_broke_it_and_is_the_last_result()
+    {
+        using var store = new TestFolder();
+        const string Rows = "START lone\nSTEP bootstrap\nSTEP enable-storage\nSTEP write\nSTEP restart";
+
+        var run = await RunAsync(
+            Rows + """ => {"valid":true}""", "--defect", "storage-envelope-skipped", "--store", store.At("s"));
+        var explained = await CommandLineRun.OfAsync("explain", store.At("s/latest"));
+        var shrunk = await CommandLineRun.OfAsync("shrink", store.At("s/latest"));
+
+        Assert.That(run.Code, Is.EqualTo(1), run.Output + run.Error);
+        Assert.That(run.Output, Does.Contain("> 4. kill and restart").And.Contain("first seen after step 3. write"));
+        Assert.That(
+            await File.ReadAllTextAsync(store.At("s/latest/nodes/n1/node.log")),
+            Does.Contain("step 3: write").And.Not.Contain("step 4"));
+        Assert.That(store.At("s/latest/nodes/n1/encryption/keys.json"), Does.Exist);
+        Assert.That(
+            await File.ReadAllTextAsync(store.At("s/latest/report.html")),
+            Does.Match("3. write two values<strong class=.mark.>first violation"));
+        Assert.That(explained.Output, Does.Contain("in cleartext").And.Match("repro .*life.txt"), explained.Error);
+        Assert.That(shrunk.Error, Does.Match("no plan to shrink.*repro .*life.txt"));
+    }
+
     private static async Task<CommandLineRun> RunAsync(string rows, params string[] options)
     {
         using var folder = new TestFolder();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
@@ -52,6 +53,18 @@ internal sealed class ScenarioTallyTests
     public void A_fault_that_the_build_lacks_ends_the_search() => Assert.That(
         Repeat(new RunVerdict([Passed with { NotTested = [new(UntestedReason.Unsupported, "pause", "")] }])),
         Is.EqualTo((Verdict.Unknown, 1)));
+
+    [TestCase(true, ExpectedResult = 1)]
+    [TestCase(false, ExpectedResult = 3)]
+    public int A_new_format_ends_the_search_at_once(bool hasLine)
+    {
+        var line = InventoryFile.Parse("""[{ "row": "_meta_new", "is": "replicated" }]""", "formats").Lines[^1];
+        var finding = new Finding(EvidenceKinds.FormatVersion, "n1 has a row that the suite does not know")
+        {
+            Addition = hasLine ? line : null,
+        };
+        return Repeat(new RunVerdict([Passed with { Verdict = Verdict.Unknown, Findings = [finding] }])).Runs;
+    }
 
     [TestCase("pause", ExpectedResult = Verdict.Unknown)]
     [TestCase("kill", ExpectedResult = Verdict.Valid)]

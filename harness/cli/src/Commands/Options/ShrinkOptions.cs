@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -43,7 +44,11 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
         {
             directory = NewCauses.OfCampaign(directory) is [var first, ..]
                 ? first.Run.Root
-                : throw new BadInputException($"{directory} is a campaign without a new cause: name an invalid run.");
+                : throw Refuse(directory, isShortened: true);
+        }
+        else if (TwinReport.Read(directory) is { } report)
+        {
+            throw Refuse(directory, isShortened: !report.Protocols.IsEmpty);
         }
 
         var folder = new RunFolder(Path.GetFullPath(directory));
@@ -65,6 +70,18 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
             }
             : throw new BadInputException("shrink takes one driver: name only one with --driver.");
     }
+
+    /// <summary>Explains why a result without a failed run has no plan to shrink.</summary>
+    /// <param name="isShortened">Whether a comparison has found its failures, and so has shortened them.</param>
+    private static BadInputException Refuse(string directory, bool isShortened) =>
+        new(StageExplanations.ListFailures(directory).Find(item => item.Command is not null) switch
+        {
+            null => $"{directory} has no run with a new cause: name an invalid run.",
+            { Command: var command } when !isShortened =>
+                $"{directory} is a life, which has no plan to shrink: remove steps from its file, and run {command}",
+            { Command: var command, Diagram: var life } => $"{directory} has no run to shrink. "
+                + $"Its {(life is null ? "requests are" : "life is")} already the shortest. Replay it with {command}",
+        });
 
     private static List<Cause> ReadCauses(RunFolder folder, string directory)
     {

@@ -26,9 +26,6 @@ internal static class StageExplanations
     {
         var stored = Read(new CampaignFolder(folder, IsResumed: true));
         var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
-        var answers = new[] { stored.Lives, stored.Twins }.OfType<TwinReport>()
-            .SelectMany(report => new TwinItems(report).List())
-            .Where(item => item.Tone == Tone.Bad);
         return
         [
             .. from bug in stored.FixedBugs ?? []
@@ -36,9 +33,20 @@ internal static class StageExplanations
                let issue = files.Issues.Find(one => one.Id == bug.Id)
                let entry = issue is null ? "" : $"\n\n{IssueReport.Format(issue, files)}"
                select Format(bug.Title, bug.ListLines()) + entry,
-            .. answers.Select(item => Format(item.Text, ItemText.Format(item, isWhole: true))),
+            .. ListFailures(stored).Select(item => Format(item.Text, ItemText.Format(item, isWhole: true))),
         ];
     }
+
+    /// <summary>Lists the failed lives and answers of a campaign, a merge or a comparison.</summary>
+    public static List<ReportItem> ListFailures(string folder) =>
+        ListFailures(Read(new CampaignFolder(folder, IsResumed: true)));
+
+    private static List<ReportItem> ListFailures(Stored stored) =>
+    [
+        .. new[] { stored.Lives, stored.Twins }.OfType<TwinReport>()
+            .SelectMany(report => new TwinItems(report).List())
+            .Where(item => item.Tone == Tone.Bad),
+    ];
 
     private static string Format(string title, IEnumerable<string> proof) =>
         $"# {Markdown.Text(title)}\n\n{Markdown.Block(proof)}";

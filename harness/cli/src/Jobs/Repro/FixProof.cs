@@ -35,6 +35,8 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var first = issue is { HasShortestLives: true, ReproducedBy: not null } ? $"{ShortestLives.Name}, then " : "";
         yield return $"Run {first}{ReproFiles.Name(issue)} on the old and the new build{others} "
             + $"({ReproSession.Round(2 * time)}).";
+        if (files.ListLives(issue).Any())
+            yield return "Try its bad steps in the other phases and calls on the new build (up to 3 min).";
         foreach (var step in ListSteps(ProofPlan.Create([issue], known)))
             yield return step;
     }

@@ -24,7 +24,9 @@ internal static class LifeRowText
             : null;
 
     /// <summary>Explains an outcome whose violations the row forbids; null if it failed for another reason.</summary>
-    public static ReproResult? DescribeViolations(RequestRow row, JsonNode? outcome)
+    /// <param name="steps">The life so far, which ends with that outcome.</param>
+    public static ReproResult? DescribeViolations(
+        RequestRow row, List<(Life Life, LifeOutcome Outcome)> steps, JsonNode? outcome)
     {
         if (outcome?[LifeOutcome.Violations] is not JsonObject { Count: > 0 } found
             || row.Right is not [var pattern]
@@ -36,14 +38,19 @@ internal static class LifeRowText
 
         var kinds = found.Select(one => one.Key).OrderBy(LifeViolations.Rank).ToList();
         var forbidden = (expected[LifeOutcome.Violations] as JsonObject)?.Select(one => one.Key) ?? [];
-        return new(Verdict.Invalid, LifeViolations.Describe(kinds[0]))
+        var failed = FailedLife.AtFirstViolation(steps);
+        var earlier = failed.Steps.Count < steps.Count ? $", since step {failed.Life.Depth}" : "";
+        return new(Verdict.Invalid, failed.Describe() + earlier)
         {
+            Life = failed,
             Details =
             [
                 $"  expected: no violation {string.Join(" or ", forbidden)}".TrimEnd(),
                 .. kinds.Select(kind => $"  actual:   {LifeViolations.Describe(kind)} ({kind})"),
                 .. Failures.Where(name => outcome[name] is { } text && $"{text}" != LifeOutcome.Runs)
                     .Select(name => $"  {name}: {outcome[name]}"),
+                .. earlier is "" ? [] : (string[])[$"  first seen after step {failed.Life.Describe().Last()}"],
+                .. failed.Outcome.Evidence.Lines.Select(line => $"  {line}"),
             ],
         };
     }

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
@@ -39,6 +41,17 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     public ScenarioFile? FindScenario(KnownIssue issue) => issue.ReproducedBy is { } name && ScenarioFile.IsPath(name)
         ? ScenarioFile.Parse(Read(issue, name), name)
         : null;
+
+    /// <summary>Lists the lives that show a bug: its shortest ones, or else the one that its request file is.</summary>
+    public IEnumerable<Life> ListLives(KnownIssue issue)
+    {
+        if (issue.HasShortestLives || issue.Lives.IsEmpty)
+            return LifeBugs.ListShortest([issue]);
+        var rows = FindRequests(issue)?.Rows.ConvertAll(row => row.Sides[0][0]) ?? [];
+        return rows is [var first, ..] && AdminRow.BeginsLife(first) && rows.TrueForAll(AdminRow.IsObserved)
+            ? [rows.Aggregate(default(Life), AdminRow.Continue)!]
+            : [];
+    }
 
     public string? FindScenarioName(KnownIssue issue) =>
         issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;

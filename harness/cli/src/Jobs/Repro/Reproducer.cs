@@ -1,11 +1,9 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Judging;
@@ -34,21 +32,19 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
 
     private ReproFiles Files => field ??= new(Known);
 
-    /// <summary>Tries the bug's shortest lives, which take seconds, and then its file or scenario.</summary>
-    public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop) =>
-        await RunLivesAsync(issue, stop) is { } lives && (lives.ShowsBug || issue.ReproducedBy is null)
-            ? lives
-            : await RunReproductionAsync(issue, stop);
-
-    private async Task<ReproResult?> RunLivesAsync(KnownIssue issue, CancellationToken stop)
+    /// <summary>
+    /// Tries the bug's shortest lives, which take seconds, and then its file or scenario. The new build of a proof also
+    /// gets the variants of those lives.
+    /// </summary>
+    public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
     {
-        var settings = Setup.ApplyTo(RandomPlans.Defaults);
-        if (!issue.HasShortestLives || settings.Unencrypted)
-            return null;
-        using var heartbeat = Announce(ShortestLives.Name);
-        using var disks = TemporaryFolder.Create("lives");
-        await using var runner = LifeSession.CreateRunner(Template.Subject, settings, disks.Path);
-        return await new ShortestLives(issue, runner).RunAsync(Repeat, stop);
+        var lives = new LifeReproducer(Template.Subject, Setup.ApplyTo(RandomPlans.Defaults), Announce);
+        var result = await lives.RunShortestAsync(issue, Repeat, stop);
+        if (result is null || (!result.ShowsBug && issue.ReproducedBy is not null))
+            result = await RunReproductionAsync(issue, stop);
+        if (result.Verdict == Verdict.Valid && IsInProof && !Template.IsBase)
+            result = await lives.RunVariantsAsync(issue, Files.ListLives(issue), Known.Issues, stop) ?? result;
+        return Template.IsBase ? result : KeptLife.Keep(result, Known.RecordIn(Template.Subject), Template.Store);
     }
 
     private async Task<ReproResult> RunReproductionAsync(KnownIssue issue, CancellationToken stop)
@@ -73,7 +69,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             OtherBugs = Files.FindOtherBugs(issue),
             Open = Known.Issues,
         };
-        return await trial.RunAsync(stop);
+        var result = await trial.RunAsync(stop);
+        return result with { Life = result.Life is { } life ? life with { File = issue.Id } : null };
     }
 
     public async Task<ReproResult> RunWithoutAsync(
@@ -124,6 +121,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             [
                 .. overview.Outcome.NewCauses.Take(MaxCauses).SelectMany(cause => Describe(run, cause)),
                 .. overview.Reasons.Select(reason => reason.Text),
+                .. FormatSection.Digest(run.Verdict),
                 await KeepAsync(run, stop),
             ],
         };
@@ -186,7 +184,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             if (RejectsFix(run))
                 return await DescribeFailureAsync(run, issue.ReproducedBy!, stop);
             if (result is { Verdict: not Verdict.Valid })
-                return result with { Details = [await KeepAsync(run, stop)] };
+                return result with { Details = [.. FormatSection.Digest(run.Verdict), await KeepAsync(run, stop)] };
             await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");
             if (Known.Of(run.Verdict) == Verdict.Invalid)
                 await Output.WriteLineAsync($"  {ErrorLine.Of(await KeepAsync(run, stop))}");

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -89,13 +90,20 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 
         // A file that a comparison wrote has the replies of its base, right or not.
         var model = OtherBugs is null || file.Rows.Exists(row => row.IsExact) ? null : new RoundModel(space, OtherBugs);
-        var check = new LifeCheck(Open);
+        var (check, steps) = (new LifeCheck(Open), new List<(Life Life, LifeOutcome Outcome)>());
         foreach (var row in file.DrawRound(round))
         {
             var step = LifeRowText.DescribeStep(row);
             lines.Add($"> {step ?? RequestRow.Fill(row.Text, space)}");
             var began = _clock.Elapsed;
             var sent = await host.SendAsync(row, space, stop);
+            if (step is not null && host.LastStep is ({ } taken, var outcome))
+            {
+                lines[^1] = $"> {taken.Depth}. {step}";
+                steps.RemoveAll(earlier => earlier.Life.Depth >= taken.Depth || earlier.Life.World != taken.World);
+                if (outcome is not null && !ReplyPattern.HasError(sent.Json))
+                    steps.Add((taken, outcome));
+            }
 
             // The first row also waits for the start of the cluster.
             _clock.Start();
@@ -111,14 +119,11 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
                 break;
             if (row.Check(reply, space) is not Verdict.Valid and var verdict)
             {
-                if (step is not null && LifeRowText.DescribeViolations(row, reply) is { } broken)
-                {
-                    var evidence = host.LastStep.Outcome?.Evidence.Lines ?? [];
-                    return broken with { Details = [.. Shorten(lines), .. broken.Details, .. evidence] };
-                }
-
+                if (step is not null && LifeRowText.DescribeViolations(row, steps, reply) is { } broken)
+                    return broken with { Details = [.. Shorten(lines), .. broken.Details] };
+                var failed = step is null || steps is [] ? null : new FailedLife(steps, Violation: null);
                 return verdict == Verdict.Invalid
-                    ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
+                    ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space))) with { Life = failed }
                     : End(verdict, "a request failed", Format(reply));
             }
 
@@ -132,7 +137,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             if (step is null && row.Sides is not [[{ IsSleep: true }]])
                 lines.Add($"  {TextLayout.Clip(Format(reply))}");
 
-            ReproResult End(Verdict outcome, string reason, string actual) => new(outcome, reason)
+            ReproResult End(Verdict result, string reason, string actual) => new(result, reason)
             {
                 Details =
                     [.. Shorten(lines), $"  expected: {RequestRow.Fill(row.Expected, space)}", $"  actual:   {actual}"],

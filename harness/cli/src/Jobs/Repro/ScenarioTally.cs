@@ -47,7 +47,10 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         if (DescribeMiss(verdict, own, skipped) is { } miss)
         {
             Progress = $"not counted: {miss}";
-            var isHopeless = ++_misses >= _clean + MaxExcessMisses || skipped?.Reason == UntestedReason.Unsupported;
+
+            // Every run of this build would lack the same fault, or meet the same new format.
+            var isHopeless = ++_misses >= _clean + MaxExcessMisses || skipped?.Reason == UntestedReason.Unsupported
+                || FormatSection.Lines(verdict) is not [];
             return isHopeless ? new(Verdict.Unknown, miss) : null;
         }
 

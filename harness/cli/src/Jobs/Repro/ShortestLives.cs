@@ -28,30 +28,28 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
         return worst;
     }
 
+    /// <summary>Takes the last step of a life. A time-out must repeat, since a busy machine can cause one.</summary>
+    public static async Task<LifeOutcome> TakeStepAsync(ILifeRunner runner, Life life, CancellationToken stop)
+    {
+        var outcome = await runner.RunAsync(life, TrialKind.First, stop);
+        return outcome[LifeOutcome.Violations].Contains(LifeViolations.NotServing)
+            ? await runner.RunAsync(life, TrialKind.Replay, stop)
+            : outcome;
+    }
+
     /// <summary>Returns null if the life passes.</summary>
     private async Task<ReproResult?> TryAsync(Life whole, CancellationToken stop)
     {
-        ReproResult? other = null;
+        var (steps, other) = (new List<(Life, LifeOutcome Outcome)>(), default(ReproResult));
         foreach (var life in whole.ListPrefixes())
         {
-            var outcome = await runner.RunAsync(life, TrialKind.First, stop);
-
-            // A busy machine can cause a time-out.
-            if (outcome[LifeOutcome.Violations].Contains(LifeViolations.NotServing))
-                outcome = await runner.RunAsync(life, TrialKind.Replay, stop);
-            foreach (var violation in outcome[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
+            steps.Add((life, await TakeStepAsync(runner, life, stop)));
+            foreach (var violation in steps[^1].Outcome[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
             {
-                var text = LifeViolations.Describe(violation);
-                List<string> details =
-                [
-                    .. life.Describe().Select(step => $"> {step}"),
-                    "  expected: no violation",
-                    $"  actual:   {text} ({LifeViolations.Split(violation).Kind})",
-                    .. outcome.Evidence.Lines.Select(line => $"  {line}"),
-                ];
+                var failed = new FailedLife([.. steps], violation);
                 if (LifeBugs.Find([issue], life, violation) is not null)
-                    return new(Verdict.Invalid, text) { Details = details };
-                other ??= new(Verdict.Unknown, $"its life has another violation: {text}") { Details = details };
+                    return failed.ToResult(Verdict.Invalid);
+                other ??= failed.ToResult(Verdict.Unknown, "its life has another violation: ");
             }
         }
 

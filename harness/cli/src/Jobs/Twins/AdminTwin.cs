@@ -87,6 +87,7 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
                 if (Directory.Exists(folder))
                     Directory.Delete(folder, recursive: true);
                 (_runner, Outcome) = (LifeSession.CreateRunner(subject, settings, folder, _client), null);
+                _runner.KeepsEvidence = true;
             }
 
             Life = AdminRow.Continue(Life, request);

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using static Elastickv.Jepsen.Harness.Records.Campaigns.Reports.ItemHtml;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -35,17 +36,31 @@ internal static class CampaignPage
         document,
         FormatOverview(document, sections, Name) + string.Join('\n', sections.Select(one => Format(one, Name))));
 
-    private static string Frame(CampaignDocument document, string content)
+    /// <summary>Renders the page of one failure outside a campaign.</summary>
+    public static string Format(ReportItem failure, string build) => Frame($"Failed: {failure.Text}", $"""
+        <header class="{failure.Tone}"><h1>Failed</h1><p class="build">{Escape(build)}</p></header>
+        <main>{Format(new ReportSection("failed", "What failed", [failure]), "")}</main>
+        """);
+
+    private static string Frame(string title, string body)
     {
         using var style = new StreamReader(typeof(CampaignPage).Assembly.GetManifestResourceStream("campaign.css")!);
-        var (campaign, answer) = (document.Campaign, document.Answer);
         return $"""
             <!doctype html>
             <html lang="en"><head><meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-            <title>{Escape($"{answer.Title}: {campaign.Name} of {campaign.Tested.Build}")}</title>
+            <title>{Escape(title)}</title>
             <style>{style.ReadToEnd()}</style></head><body>
+            {body}</body></html>
+
+            """;
+    }
+
+    private static string Frame(CampaignDocument document, string content)
+    {
+        var (campaign, answer) = (document.Campaign, document.Answer);
+        return Frame($"{answer.Title}: {campaign.Name} of {campaign.Tested.Build}", $"""
             <header class="{answer.Tone}">
             <p>{Escape(document.Question)}</p>
             <h1>{Escape(answer.Title)}</h1>
@@ -54,9 +69,8 @@ internal static class CampaignPage
             <p class="soft">{Escape($"{campaign.Name}: {document.Headline}")}</p>
             </header><main>
             {content}
-            </main></body></html>
-
-            """;
+            </main>
+            """);
     }
 
     private static string FormatOverview(CampaignDocument document, List<ReportSection> sections, string page)

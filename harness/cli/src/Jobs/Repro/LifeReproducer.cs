@@ -1,0 +1,57 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Scripts;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Runs the lives of a bug on the clusters of one build.</summary>
+/// <param name="announce">Says what is running, until its result is disposed.</param>
+internal sealed class LifeReproducer(RunSubject build, PlanSettings settings, Func<string, ITimer> announce)
+{
+    /// <summary>Nodes spend much of a life waiting. Three clusters fit any machine and any Docker Engine.</summary>
+    private const int Lanes = 3;
+
+    /// <summary>Returns null if the bug has no shortest life that can run.</summary>
+    public async Task<ReproResult?> RunShortestAsync(KnownIssue issue, int? rounds, CancellationToken stop)
+    {
+        if (!issue.HasShortestLives || settings.Unencrypted)
+            return null;
+        using var heartbeat = announce(ShortestLives.Name);
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path);
+        return await new ShortestLives(issue, runner).RunAsync(rounds, stop);
+    }
+
+    /// <summary>Returns null if no variant of these lives shows the bug.</summary>
+    public async Task<ReproResult?> RunVariantsAsync(
+        KnownIssue issue, IEnumerable<Life> lives, IReadOnlyList<KnownIssue> open, CancellationToken stop)
+    {
+        var search = new VariantSearch(issue, lives, open);
+        if (search.Count == 0 || settings.Unencrypted)
+            return null;
+        using var heartbeat = announce($"{TextLayout.Count(search.Count, "variant")} of its lives");
+        using var disks = TemporaryFolder.Create("lives");
+        var runners = Enumerable.Range(1, Lanes).Select(lane => CreateRunner($"{disks.Path}/{lane}")).ToList();
+        try
+        {
+            return (await search.RunAsync(runners, stop))?.ToResult(Verdict.Invalid, "in a variant of its life, ");
+        }
+        finally
+        {
+            await Task.WhenAll(runners.Select(runner => runner.DisposeAsync().AsTask()));
+        }
+    }
+
+    private LifeRunner CreateRunner(string folder)
+    {
+        var runner = LifeSession.CreateRunner(build, settings, folder);
+        runner.KeepsEvidence = true;
+        return runner;
+    }
+}
