@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 using Elastickv.Jepsen.Checker.Explanations.Damage;
 using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -84,6 +85,12 @@ internal abstract record IssueExplanation
     /// <summary>Whether a diagnosis names a race that the Raft log proves.</summary>
     internal static bool IsRace(string? diagnosis) =>
         Array.Exists(Enum.GetValues<RaceReason>(), reason => StepEffects.Of(reason) == diagnosis);
+
+    /// <summary>Whether a diagnosis says that an acknowledged write, or a part of it, was not stored.</summary>
+    internal static bool IsLostWrite(string diagnosis) =>
+        Enum.GetValues<DropReason>().Select(StepEffects.Of).Append(StepEffects.NothingStored)
+            .Append(OriginProcedure.MissingIncrement)
+            .Any(effect => diagnosis.EndsWith(effect, StringComparison.Ordinal));
 
     /// <inheritdoc cref="Validate" path="/exception"/>
     internal virtual void CheckParameters()

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
@@ -16,6 +17,14 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Known { get; init; }
+
+    /// <inheritdoc cref="CauseIdentity.Step"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Step { get; init; }
+
+    /// <inheritdoc cref="CauseIdentity.Appearance"/>
+    [JsonIgnore]
+    public string Appearance => new CauseIdentity(Signature, Signature) { Step = Step }.Appearance;
 
     public Verdict Verdict => Status switch
     {
@@ -40,6 +49,6 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
     /// <summary>The status and the counts, as in <c>new (your change: 4 of 4 runs; base: 0 of 4)</c>.</summary>
     public string FormatStatus() => $"{Words} (your change: {Candidate} runs; base: {Base})";
 
-    public override string ToString() => $"{FormatStatus()}: {PrintableText.Of(Signature)}"
+    public override string ToString() => $"{FormatStatus()}: {PrintableText.Of(Appearance)}"
         + (Known is null ? "" : $" ({PrintableText.Of(IssueReference.Parse(Known).Id)})");
 }

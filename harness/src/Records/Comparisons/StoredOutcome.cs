@@ -34,7 +34,7 @@ internal static class StoredOutcome
     /// <summary>The names of the causes in which the run's build is worse than its base.</summary>
     /// <exception cref="StoreException">Its comparison is damaged.</exception>
     public static IReadOnlyCollection<string> ReadBlamed(RunFolder run) =>
-        [.. ReadWorse(run).Select(cause => cause.Signature)];
+        [.. ReadWorse(run).Select(cause => cause.Appearance)];
 
     /// <summary>Returns the known issues on which the run's build is worse than its base.</summary>
     internal static HashSet<string?> ReadBlamedIssues(RunFolder run) =>

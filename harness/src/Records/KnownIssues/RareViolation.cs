@@ -50,7 +50,8 @@ internal sealed record RareViolation(RunVerdict Run, Cause Cause)
                select issue.Id,
         ];
         var replies = Cause.First.Operations.Where(at => at >= 0 && at < history.Count).Select(at => history[(int)at]);
-        var isCovered = Quarantine.CanName(Checker) && QuarantinedChecks.CanCover(Cause.First, replies);
+        var isCovered = Quarantine.CanName(Checker) && QuarantinedChecks.CanCover(Cause.First, replies)
+            && !CauseGravity.IsGrave(Cause);
         return new(triggered, accepts && isCovered && !triggered.IsEmpty);
     }
 

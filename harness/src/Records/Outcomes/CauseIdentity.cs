@@ -45,7 +45,8 @@ internal sealed record CauseIdentity(string Mechanism, string? Signature)
         IEnumerable<T> causes, Func<T, CauseIdentity> identify, IReadOnlyCollection<string> blamed) =>
         from cause in causes
         let identity = identify(cause)
-        orderby !blamed.Contains(identity.Name, StringComparer.Ordinal), identity.IsKnown
+        orderby !blamed.Contains(identity.Appearance, StringComparer.Ordinal),
+            !blamed.Contains(identity.Name, StringComparer.Ordinal), identity.IsKnown
         select cause;
 
     /// <summary>

@@ -10,6 +10,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 /// </summary>
 internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> accepts) : IProcedure
 {
+    public const string MissingIncrement = "an acknowledged increment is missing from a counter";
+
     public const string Name = "origins";
 
     public PartitionOutcome? Decide(Partition partition, SearchBudget budget)
@@ -38,7 +40,7 @@ internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> ac
             {
                 Message = FormattableString.Invariant($"{partition.Name}: {CallText.Of(call)} saw less than {least}, ")
                     + "the sum of the acknowledged changes that it must include.",
-                Diagnosis = "an acknowledged increment is missing from a counter",
+                Diagnosis = MissingIncrement,
             }
             : Garbage(partition, call);
 

@@ -98,7 +98,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         || (attempt.Outcome.LastingDoubt is null && result.Undecided.Any(run => run.Entry == attempt.Entry));
 
     private static IEnumerable<string> ListCauses(CampaignOutcome attempt) =>
-        (attempt.Judgement?.Causes ?? []).Select(cause => cause.Known ?? CauseIdentity.Of(cause).Name);
+        (attempt.Judgement?.Causes ?? []).Select(cause => CauseIdentity.Of(cause).Key);
 
     private async Task<ILookup<string, string>> ChooseBugsAsync(
         ImmutableArray<(string Id, CampaignOutcome Attempt)> passing, int jobs, StageContext context)

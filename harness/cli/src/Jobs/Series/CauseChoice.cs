@@ -54,6 +54,7 @@ internal static class CauseChoice
                     : other.IsCalled(seen.Mechanism)),
             isOwnPlan ? seen.Trigger : [Milestones.WholePlan]);
 
-        bool IsBlamed(Symptom symptom) => blamed.Contains(symptom.Signature, StringComparer.Ordinal);
+        bool IsBlamed(Symptom symptom) => blamed.Contains(symptom.Signature, StringComparer.Ordinal)
+            || blamed.Contains(symptom.Identity.Appearance, StringComparer.Ordinal);
     }
 }

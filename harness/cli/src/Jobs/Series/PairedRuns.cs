@@ -142,7 +142,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         foreach (var symptom in asked.Where(one => fix?.Matches(one) != true))
         {
             var cause = SoughtCause.Of(symptom);
-            if (!_questions.Exists(other => (other.Cause.Name, other.Seen.Known) == (cause.Name, symptom.Known)))
+            if (!_questions.Exists(other => other.Cause.Name == cause.Name
+                && (other.Seen.Known ?? other.Seen.Step) == (symptom.Known ?? symptom.Step)))
                 _questions.Add(new CauseUnderTest(cause, _candidate.Count, symptom));
         }
 
@@ -173,7 +174,12 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         ImmutableArray<ComparedCause> causes =
         [
             .. isDetail[false].Concat(details)
-                .Select(one => one.Answer with { Run = _candidate[one.FirstRun].Folder, Known = one.Seen.Known })
+                .Select(one => one.Answer with
+                {
+                    Run = _candidate[one.FirstRun].Folder,
+                    Known = one.Seen.Known,
+                    Step = one.Seen.Known is null ? one.Seen.Step : null,
+                })
                 .Concat(FindFixes())
                 .OrderBy(cause => cause.Status),
         ];
@@ -257,8 +263,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         ? [DecisionRule.TestFix(fix, _candidate, _base)]
         : _base.SelectMany(run => run.Symptoms)
             .Where(symptom => repeat > 1 && !symptom.IsAccepted && !symptom.IsConsequence)
-            .DistinctBy(symptom => symptom.Signature, StringComparer.Ordinal)
-            .Select(symptom => DecisionRule.TestFix(SoughtCause.Of(symptom), _candidate, _base))
+            .DistinctBy(symptom => symptom.Identity.Appearance, StringComparer.Ordinal)
+            .Select(one => DecisionRule.TestFix(SoughtCause.Of(one), _candidate, _base) with { Step = one.Step })
             .Where(cause => cause.Status == CauseStatus.Fixed);
 
     /// <summary>

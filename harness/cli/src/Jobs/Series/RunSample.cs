@@ -65,9 +65,10 @@ internal sealed record RunSample(
         IEnumerable<Symptom> Describe(Cause cause)
         {
             var (isKnown, trigger) = (policy.AcceptsKnown && cause.Known is not null, milestones.FindTrigger(cause));
-            var signature = CauseIdentity.Of(cause).Name;
-            yield return new Symptom(signature, cause.Mechanism, Math.Max(1, cause.Findings), trigger)
+            var identity = CauseIdentity.Of(cause);
+            yield return new Symptom(identity.Name, cause.Mechanism, Math.Max(1, cause.Findings), trigger)
             {
+                Step = identity.Step,
                 IsAccepted = isKnown && cause.NotAccepted.IsEmpty,
                 Known = isKnown && cause.NotAccepted.IsEmpty ? cause.Known : null,
             };
@@ -84,7 +85,8 @@ internal sealed record RunSample(
     {
         if (Verdict == Verdict.Valid && !Symptoms.IsEmpty)
             return "only known issues";
-        var causes = Symptoms.Where(one => !one.IsAccepted && !one.IsConsequence).Select(one => one.Signature);
+        var causes = Symptoms.Where(one => !one.IsAccepted && !one.IsConsequence)
+            .Select(one => one.Identity.Appearance);
         return $"{VerdictName.Of(Verdict)}{(Verdict == Verdict.Invalid ? $": {string.Join("; ", causes)}" : "")}";
     }
 }

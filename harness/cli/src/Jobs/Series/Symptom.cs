@@ -24,6 +24,9 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     /// <summary>The known issue that explains this symptom, if any. Several issues can share a signature.</summary>
     public string? Known { get; init; }
 
+    /// <inheritdoc cref="CauseIdentity.Step"/>
+    public string? Step { get; init; }
+
     /// <summary>
     /// The known issues that explain all the findings that this symptom counts. Empty if the symptom counts cleartext
     /// findings or is not a count.
@@ -32,7 +35,7 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     public ImmutableArray<string> EffectOf { get; init; } = [];
 
     [JsonIgnore]
-    public CauseIdentity Identity => new(Mechanism, Signature) { IsKnown = IsAccepted };
+    public CauseIdentity Identity => new(Mechanism, Signature) { IsKnown = IsAccepted, Step = Step };
 
     /// <inheritdoc cref="CauseIdentity.IsCalled"/>
     public bool IsCalled(string name) => IsCount ? name == Signature : Identity.IsCalled(name);

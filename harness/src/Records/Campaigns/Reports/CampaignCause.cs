@@ -64,14 +64,16 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         select found;
 
     /// <summary>
-    /// Finds a cause's entry in the run's build comparison. Falls back to an entry that names no known issue, since
-    /// older releases recorded none.
+    /// Finds a cause's entry in the run's build comparison. Falls back to an entry that names no known issue or
+    /// step, since older releases recorded none.
     /// </summary>
     private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome)
     {
         var alike = outcome.Comparison?.Causes.RemoveAll(compared => compared.Signature != cause.Signature) ?? [];
         var known = CauseIdentity.IsCovered(cause) ? cause.Known : null;
-        return alike.FirstOrDefault(one => one.Known == known) ?? alike.FirstOrDefault(one => one.Known is null);
+        var step = known is null ? CauseIdentity.Of(cause).Step : null;
+        return alike.FirstOrDefault(one => (one.Known, one.Step) == (known, step))
+            ?? alike.FirstOrDefault(one => one is { Known: null, Step: null });
     }
 
     private static string Identify(Cause cause) =>
