@@ -12,4 +12,7 @@ internal sealed record CauseOccurrence(Cause Cause, ImmutableArray<RunEvent> Tim
     /// their total.
     /// </summary>
     public ImmutableArray<CausePart> AllParts { get; init; } = Cause.Parts;
+
+    /// <summary>The path of a request file that shows the cause without any fault; null for none.</summary>
+    public string? Requests { get; init; }
 }

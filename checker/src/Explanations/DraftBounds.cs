@@ -6,7 +6,7 @@ internal enum DraftBounds
     /// <summary>Limits matches by the trigger's time and nodes, and by the number of findings.</summary>
     Narrow,
 
-    /// <summary>Limits matches to the trigger's time window.</summary>
+    /// <summary>Limits matches by their number, and to the time after any event that came shortly before.</summary>
     Time,
 
     /// <summary>Limits matches only by the findings' signatures.</summary>

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue issue)
 {
-    private readonly List<Predicate<Finding>> _excuses = [];
+    private readonly List<(Predicate<Finding> Matches, int? AtMost)> _excuses = [];
     private readonly List<ExcusedEvidence> _counts = [];
     private readonly List<string> _declined = [];
     private int _triggers;
@@ -79,9 +79,21 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     /// <summary>
     /// Attributes matching violations to this known issue. The predicate runs after all issues are applied.
     /// </summary>
-    public void Excuse(Predicate<Finding> matches) => _excuses.Add(matches);
+    /// <param name="atMost">The limit for <see cref="EnforceLimits"/>; null for none.</param>
+    public void Excuse(Predicate<Finding> matches, int? atMost = null) => _excuses.Add((matches, atMost));
 
-    public bool Excuses(Finding finding) => !finding.IsRemainder && _excuses.Exists(matches => matches(finding));
+    /// <summary>Withdraws each excuse that matches more violations than its limit, once those are diagnosed.</summary>
+    public void EnforceLimits(CheckResult result)
+    {
+        foreach (var excuse in _excuses.FindAll(one => one.AtMost is not null))
+        {
+            var count = result.Violations.Count(excuse.Matches.Invoke);
+            if (count > excuse.AtMost && _excuses.Remove(excuse))
+                Decline($"it allows {excuse.AtMost} such findings, and the run has {count}");
+        }
+    }
+
+    public bool Excuses(Finding finding) => !finding.IsRemainder && _excuses.Exists(one => one.Matches(finding));
 
     /// <summary>
     /// Finds a trigger's time windows and records their count. A null trigger yields one window for the whole run.

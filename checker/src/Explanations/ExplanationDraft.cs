@@ -1,19 +1,16 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Generates the matching rules of a known-issue entry from an observed failure, with a margin for future runs.
+/// Generates the matching rules of a known-issue entry from an observed failure. They accept no more findings than
+/// were seen, and name a fault only if nothing else tells the bug from others.
 /// </summary>
 internal static class ExplanationDraft
 {
-    /// <summary>The factor by which the drafted limit on findings exceeds the observed count.</summary>
-    private const int Margin = 4;
-
-    private const int MinFindingLimit = 20;
-
     /// <summary>
     /// Drafts known-issue rules that cover all occurrences of one bug. Returns none if it can be matched only by
     /// symptom.
@@ -39,21 +36,27 @@ internal static class ExplanationDraft
         IReadOnlyList<CauseOccurrence> occurrences)
     {
         var part = seen[0].Part;
+        var own = occurrences.Max(one => one.Cause.Parts.Where(IsAlike).Sum(other => other.Findings));
         if (bounds < DraftBounds.Signature
             && seen.TrueForAll(one => one.Part.Steps?.All(WrongStepsExplanation.CanAccept) == true))
         {
             return new WrongStepsExplanation
             {
                 Steps = [.. seen.SelectMany(one => one.Part.Steps ?? []).Distinct(StringComparer.Ordinal)],
+                AtMost = bounds == DraftBounds.Narrow ? own : null,
             };
         }
 
         // A halt that only a log shows has no time, and as a rule repeats a recorded exit.
         var timed = seen.FindAll(one => one.Part.From is not null);
-        var trigger = timed.Count == 0 || bounds >= DraftBounds.Signature ? null
-            : (bounds == DraftBounds.Narrow ? TriggerDraft.Create(timed, TriggerEvent.Fault, anyNode: false) : null)
-                ?? TriggerDraft.Create(timed, TriggerEvent.Fault, anyNode: true)
-                ?? (IsStop(part) ? TriggerDraft.Create(timed, TriggerEvent.Step, anyNode: true) : null);
+        var message = bounds < DraftBounds.Signature ? DraftMessage(part, occurrences) : null;
+        var needsNoFault = message is not null || occurrences.Any(one => one.Requests is not null)
+            || part.Mechanism.EndsWith("-incompatible", StringComparison.Ordinal);
+        var isNarrow = bounds == DraftBounds.Narrow;
+        var trigger = timed.Count == 0 || needsNoFault || bounds >= DraftBounds.Signature ? null
+            : (isNarrow ? TriggerDraft.Create(timed, TriggerEvent.Fault, anyNode: false, isNarrow) : null)
+                ?? TriggerDraft.Create(timed, TriggerEvent.Fault, anyNode: true, isNarrow)
+                ?? (IsStop(part) ? TriggerDraft.Create(timed, TriggerEvent.Step, anyNode: true, isNarrow) : null);
         if (IsStop(part))
             return new NodeDownExplanation { Signature = [part.Signature], When = trigger };
 
@@ -64,7 +67,7 @@ internal static class ExplanationDraft
         var checker = (isAnomaly || timed.Count > 0) && seen.TrueForAll(one => one.Part.Checker == part.Checker)
             ? part.Checker
             : null;
-        var most = occurrences.Max(occurrence => occurrence.AllParts
+        var most = message is not null && isNarrow ? own : occurrences.Max(occurrence => occurrence.AllParts
             .Where(other => other.Signature == part.Signature && (checker is null || other.Checker == checker))
             .Sum(other => other.Findings));
         // The limit applies to listed findings, so it would say nothing about a bug of which only a sample is listed.
@@ -73,10 +76,26 @@ internal static class ExplanationDraft
         {
             Signature = [part.Signature],
             Checker = checker,
+            Message = message,
             When = trigger,
             WithEffects = isAnomaly,
-            AtMost = bounds == DraftBounds.Narrow && !isSample ? Math.Max(MinFindingLimit, most * Margin) : null,
+            AtMost = bounds < DraftBounds.Signature && !isSample ? Math.Max(1, most) : null,
         };
+
+        bool IsAlike(CausePart other) => other.Signature == part.Signature;
+    }
+
+    /// <summary>
+    /// Returns a pattern for the wrong replies that a protocol's model names, such as "DEL returns the wrong reply".
+    /// Null if a finding has no such name.
+    /// </summary>
+    private static string? DraftMessage(CausePart part, IReadOnlyList<CauseOccurrence> occurrences)
+    {
+        var first = occurrences.Select(one => one.Cause.First).ToList();
+        var isNamed = part.Mechanism == MechanismCatalogue.NotLinearizable && first.TrueForAll(one =>
+            one is { Diagnosis: null, Subject: { } name } && one.Message.Contains(name, StringComparison.Ordinal));
+        var names = first.Select(one => Regex.Escape(one.Subject!).Replace("\\ ", " ", StringComparison.Ordinal));
+        return isNamed ? string.Join('|', names.Distinct(StringComparer.Ordinal)) : null;
     }
 
     private static bool IsStop(CausePart part) => part.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal);

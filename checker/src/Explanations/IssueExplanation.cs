@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 using Elastickv.Jepsen.Checker.Explanations.Damage;
 using Elastickv.Jepsen.Checker.Explanations.Steps;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -67,10 +68,10 @@ internal abstract record IssueExplanation
     /// Blames the known issue for wrongly executed requests whose diagnosis satisfies <c>accepts</c>. Also blames it
     /// for later errors on the keys that those requests damaged.
     /// </summary>
-    internal static void AcceptSteps(ExplanationContext context, Predicate<string> accepts)
+    internal static void AcceptSteps(ExplanationContext context, int? atMost, Predicate<string> accepts)
     {
         var (steps, keys) = (StepAnalysis.Of(context.Evidence), DamagedKeys.Of(context.Evidence));
-        context.Excuse(finding => finding.Step is { } step && accepts(step));
+        context.Excuse(finding => finding.Step is { } step && accepts(step), atMost);
         keys.Apply(context, accepts);
         DamagedKeyErrors.ExcuseErrors(
             context, attempt => steps.MetDamage(attempt, accepts) || keys.MetDamage(attempt, accepts));

@@ -54,6 +54,7 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
         {
             var steps = IssueExplanation.BlameSteps(
                 evidence, results[place], finding => contexts.Exists(context => context.Excuses(finding)));
+            contexts.ForEach(context => context.EnforceLimits(steps));
             if (steps.Verdict == Verdict.Invalid && verdict.Results[place].Verdict != Verdict.Invalid)
                 verdict = verdict with { Results = verdict.Results.SetItem(place, steps) };
             results[place] = QuarantinedChecks.Apply(

@@ -28,6 +28,10 @@ internal sealed record WrongStepsExplanation : IssueExplanation
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<string>? Requests { get; init; }
 
+    /// <summary>The maximum number of matching steps. If a run has more, none is attributed to the issue.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? AtMost { get; init; }
+
     internal override ExplanationStage Stage => ExplanationStage.Search;
 
     /// <summary>Converts a <c>request: effect</c> name to one that matches any request with that effect.</summary>
@@ -55,9 +59,10 @@ internal sealed record WrongStepsExplanation : IssueExplanation
         Parameters.Require(
             Requests?.Any(name => name.Contains(':', StringComparison.Ordinal)) != true,
             "\"requests\" names no effect: remove the colon and what follows it, or move the name to \"steps\"");
+        Parameters.Require(AtMost is null or > 0, "\"at-most\" must be 1 or more");
     }
 
-    internal override void Apply(ExplanationContext context) => AcceptSteps(context, step =>
+    internal override void Apply(ExplanationContext context) => AcceptSteps(context, AtMost, step =>
         step.StartsWith(TriggerMark, StringComparison.Ordinal)
             ? Requests?.Any(name => Matches(NameTrigger(name), step)) == true
             : CanAccept(step) && Steps.Any(name => name == Generalize(step) || Matches(name, step)));

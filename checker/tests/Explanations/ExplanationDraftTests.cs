@@ -24,6 +24,29 @@ internal sealed class ExplanationDraftTests
         ReadStale("kill", 40).Explain([.. Draft(ReadStale("pause", 14.5), ReadStale("pause", 8))]).Labels(),
         Is.EqualTo("known"));
 
+    [TestCase("pause", "known")]
+    [TestCase("kill", "new")]
+    public void A_draft_names_only_the_nearest_fault(string fault, string label) => Assert.That(
+        ReadStale(fault, 14.5).Explain([.. Draft(ReadStale("pause", 14.5).Fault(6, 7, "kill", "n1"))]).Labels(),
+        Is.EqualTo(label));
+
+    [Test]
+    public void A_draft_prefers_the_fault_that_all_its_runs_share() => Assert.That(
+        Draft(ReadStale("pause", 14.5).Fault(6, 7, "kill", "n1"), ReadStale("kill", 14.5))
+            .Cast<FindingsExplanation>().Single().When!.Name,
+        Is.EqualTo(["kill"]));
+
+    [Test]
+    public void A_draft_with_a_request_file_names_no_fault_and_accepts_as_many_findings_as_were_seen()
+    {
+        var run = ReadStale("pause", 14.5);
+        var seen = new CauseOccurrence(run.Explain().Causes.Single(), run.Run.Timeline) { Requests = "bug.txt" };
+
+        var draft = (FindingsExplanation)ExplanationDraft.Create([seen], _ => DraftBounds.Narrow).Single();
+
+        Assert.That((draft.When, draft.AtMost), Is.EqualTo(((IssueTrigger?)null, 1)));
+    }
+
     [TestCase("r", StaleRead, "known")]
     [TestCase("r", SecondWrite, "known new")]
     [TestCase("other", StaleRead, "known new")]

@@ -50,17 +50,17 @@ internal sealed class TriggerTests
     }
 
     /// <summary>n1 is paused from 10 to 14 s and n2 killed from 20 to 22 s. The bootstrap is at 50 s.</summary>
-    [TestCase("stale-read", "n1", 15, 16, 9, DraftBounds.Narrow, ExpectedResult = "pause 7, c, with effects, 36")]
-    [TestCase("stale-read", "n1", 10, 10, 1, DraftBounds.Narrow, ExpectedResult = "pause 3, c, with effects, 20")]
-    [TestCase("stale-read", "n1", 29, 29, 1, DraftBounds.Narrow, ExpectedResult = "pause 33, c, with effects, 20")]
+    [TestCase("stale-read", "n1", 15, 16, 9, DraftBounds.Narrow, ExpectedResult = "pause 7, c, with effects, 9")]
+    [TestCase("stale-read", "n1", 10, 10, 1, DraftBounds.Narrow, ExpectedResult = "pause 3, c, with effects, 1")]
+    [TestCase("stale-read", "n1", 29, 29, 1, DraftBounds.Narrow, ExpectedResult = "pause 33, c, with effects, 1")]
     [TestCase("stale-read", "n3", 15, 23, 1, DraftBounds.Narrow,
-        ExpectedResult = "kill pause 15 anywhere, c, with effects, 20")]
-    [TestCase("stale-read", "n1", 15, 16, 1, DraftBounds.Time, ExpectedResult = "pause 7 anywhere, c, with effects, ")]
+        ExpectedResult = "pause 21 anywhere, c, with effects, 1")]
+    [TestCase("stale-read", "n1", 15, 16, 1, DraftBounds.Time, ExpectedResult = "pause 7 anywhere, c, with effects, 1")]
     [TestCase("stale-read", "n1", 15, 16, 1, DraftBounds.Signature, ExpectedResult = ", c, with effects, ")]
     [TestCase("stale-read", "n1", 15, 16, 1, DraftBounds.None, ExpectedResult = null)]
-    [TestCase("nonce-reused", "n1", 9, 51, 1, DraftBounds.Narrow, ExpectedResult = ", c, 20")]
-    [TestCase("nonce-reused", "n1", 51, 51, 1, DraftBounds.Narrow, ExpectedResult = ", c, 20")]
-    [TestCase("nonce-reused", "n1", null, null, 1, DraftBounds.Narrow, ExpectedResult = ", , 20")]
+    [TestCase("nonce-reused", "n1", 9, 51, 1, DraftBounds.Narrow, ExpectedResult = ", c, 1")]
+    [TestCase("nonce-reused", "n1", 51, 51, 1, DraftBounds.Narrow, ExpectedResult = ", c, 1")]
+    [TestCase("nonce-reused", "n1", null, null, 1, DraftBounds.Narrow, ExpectedResult = ", , 2")]
     [TestCase("node-down: x", "n1", 51, 51, 1, DraftBounds.Narrow,
         ExpectedResult = "node-down: x after bootstrap 5 anywhere")]
     [TestCase("not-linearizable", "n1", 1, 1, 1, DraftBounds.Time, ExpectedResult = "a step")]

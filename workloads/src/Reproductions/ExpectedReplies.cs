@@ -15,8 +15,8 @@ internal static class ExpectedReplies
         ["Item", "Items", "Attributes", "Count", "Responses", "Messages", "Contents", "IsTruncated"];
 
     /// <summary>
-    /// Returns a reproduction's request lines, ending with the wrongly answered request and its correct reply. Returns
-    /// null if no single wrong reply can be identified.
+    /// Returns a reproduction's request lines, with the correct reply to the last. Returns null if the tested node does
+    /// not get that one wrong, since an earlier difference may be another bug.
     /// </summary>
     /// <param name="correct">Sends a row, in a namespace, to a node without the bug.</param>
     /// <param name="tested">The same for the node that has it.</param>
@@ -46,7 +46,7 @@ internal static class ExpectedReplies
             // A race may be refused, and the replies after that prove nothing.
             var odd = Enumerable.Range(0, rows.Count).Where(at => !right.Exists(one => Equal(one[at], seen[at])))
                 .TakeWhile(at => rows[at].Sides.Count == 1 || !ReplyPattern.HasError(seen[at])).ToList();
-            if (odd is not [.., var last])
+            if (odd is not [.., var last] || last < rows.Count - 1)
                 continue;
             var before = rows[..last].Select((row, at) =>
                 (right.Append(seen).Any(one => ReplyPattern.HasError(one[at])) ? "maybe " : "") + row.Text);
@@ -105,7 +105,7 @@ internal static class ExpectedReplies
             Raw = one switch
             {
                 { IsError: true } => new JsonObject { [ReplyJson.Error] = one.Code },
-                _ when reply.Row.Protocol == RequestTable.Redis => one.Raw,
+                _ when reply.Row.Protocol == RequestTable.Redis || one.Sent.IsSleep => one.Raw,
                 { Sent.Operation: "GetObject" or "HeadObject" } => Keep(one.Raw, ReplyJson.Body, "content-length"),
                 _ => new JsonObject { [ReplyJson.Body] = Keep(one.Raw![ReplyJson.Body], DataFields) },
             },

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -19,8 +20,10 @@ internal static class ReplayText
         var group = requests[0].Operation.Key!;
         var setup = (workload as ServiceWorkload)?.FindSetup(ServiceSteps.Parse(requests[0].Step));
         var lines = setup is null ? [] : PasteText.Format(protocol, [Convert(protocol, setup)], group).ToList();
-        foreach (var wave in RecordedRequest.Group(requests))
+        foreach (var (pause, wave) in RecordedRequest.Group(requests))
         {
+            if (pause > TimeSpan.Zero)
+                lines.AddRange(PasteText.Format(protocol, [Sleep(pause)], group));
             foreach (var (at, operation) in wave.Index())
             {
                 if (wave.Count > 1)
@@ -48,8 +51,10 @@ internal static class ReplayText
         var (rows, receipts) = (new List<string>(), new List<string>());
         if (setup is not null)
             rows.Add(RowWriter.Format(protocol, [[Convert(protocol, setup)]]));
-        foreach (var wave in RecordedRequest.Group(requests))
+        foreach (var (pause, wave) in RecordedRequest.Group(requests))
         {
+            if (pause > TimeSpan.Zero)
+                rows.Add(RowWriter.Format(protocol, [[Sleep(pause)]]));
             var isSequence = wave is [[{ Operation.Function: RedisHistory.Sequence }, ..]];
             foreach (var sides in isSequence ? wave[0].ConvertAll<List<List<RecordedRequest>>>(one => [[one]]) : [wave])
             {
@@ -60,7 +65,10 @@ internal static class ReplayText
 
         var stem = RequestReplay.Stem.Match(requests[0].Operation.Key!).Value;
         var shared = $"\"{setup?.ParseJson()["TableName"] ?? S3Api.Bucket}";
-        return rows.ConvertAll(row => RequestReplay.Stem.Replace(row, one => one.Value == stem ? "${ns}" : one.Value)
+
+        // A Redis key's first letter decides its Raft group.
+        var name = protocol == RequestTable.Redis ? $"{stem[0]}${{ns}}" : "${ns}";
+        return rows.ConvertAll(row => RequestReplay.Stem.Replace(row, one => one.Value == stem ? name : one.Value)
             .Replace(shared, "\"${ns}-all", StringComparison.Ordinal));
 
         Request ConvertAny(RecordedRequest one) => protocol == RequestTable.Redis
@@ -69,6 +77,9 @@ internal static class ReplayText
                 ? $"${{reply:ReceiptHandle:{Math.Min(9, receipts.Count - at)}}}"
                 : old.Value);
     }
+
+    private static Request Sleep(TimeSpan pause) =>
+        new(Request.Sleep, pause.TotalMilliseconds.ToString("0", CultureInfo.InvariantCulture));
 
     private static Request ConvertRedis(RecordedRequest request)
     {

@@ -11,6 +11,9 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
 {
     private const int Rounds = 20, MinLongValue = 32;
 
+    /// <summary>The number of Raft groups that the file asks for; null to leave it to the route.</summary>
+    public int? Groups { get; init; }
+
     /// <summary>
     /// Formats a sequence up to request <c>at</c> as a <c>repro</c> file that expects the correct node's reply to it.
     /// </summary>
@@ -56,6 +59,7 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
         [
             options is [] ? null : PrintableText.Of($"# Run it with {ShellWords.Join(options)}"),
             $"rounds {rounds}",
+            Groups > 1 ? $"groups {Groups}" : null,
             settings is { Unencrypted: false } && table.Protocol != RequestTable.Admin ? "encrypted" : null,
             route.Name == Route.Direct.Name ? null : $"route {route.Name}",
             .. arguments.Select(word => $"node-arg {word}"),

@@ -35,8 +35,9 @@ internal sealed partial class RequestReplay(Func<IClient> connect, TimeProvider 
         };
         _isUsed = true;
         var (history, began) = (new List<Operation>(), time.GetTimestamp());
-        foreach (var wave in RecordedRequest.Group(requests))
+        foreach (var (pause, wave) in RecordedRequest.Group(requests))
         {
+            await Task.Delay(pause, time, stop);
             await ConnectAsync(wave.Count);
             var sent = wave.ConvertAll(operation => Rename(operation, names));
             var first = history.Count;

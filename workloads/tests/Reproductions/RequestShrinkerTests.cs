@@ -18,7 +18,8 @@ namespace Elastickv.Jepsen.Workloads.Tests.Reproductions;
 
 internal sealed class RequestShrinkerTests
 {
-    private static readonly Finding Sought = new(HistoryKinds.NotLinearizable, "") { Key = "y7" };
+    private static readonly Finding Sought =
+        new(HistoryKinds.NotLinearizable, "") { Key = "y7", Subject = "GET returns the wrong reply" };
 
     /// <summary>Commands that are joined by a plus overlap.</summary>
     private static readonly string[] Run =
@@ -33,12 +34,45 @@ internal sealed class RequestShrinkerTests
 
     [Test]
     public async Task A_race_keeps_its_requests_at_the_same_moment() => Assert.That(
-        await ShrinkAsync(() => new Counters { Races = true }),
+        await ShrinkAsync(() => new Counters { Races = true }, Sought with { Subject = "INCR returns the wrong reply" }),
         Is.EqualTo(
         [
             "# client 1 of 2, at the same moment:", "INCR y7.a", "# client 2 of 2, at the same moment:", "INCR y7.a",
             "# wait for their replies",
         ]));
+
+    [Test]
+    public async Task Another_wrong_reply_is_no_reproduction() => Assert.That(
+        await ShrinkAsync(() => new Counters { Races = true }, Sought with { Subject = "DEL returns the wrong reply" }),
+        Is.Null);
+
+    /// <summary>The run's last read completes as operation 17, and the read before it as 15.</summary>
+    [TestCase(17, true)]
+    [TestCase(15, false)]
+    public async Task A_reproduction_needs_the_request_that_the_run_blamed(long blamed, bool isFound) => Assert.That(
+        await ShrinkAsync(() => new Counters { KeepsDeleted = true }, Sought with { Operations = [blamed] }),
+        isFound ? Is.Not.Null : Is.Null);
+
+    [Test]
+    public void A_replay_waits_only_for_the_timers_that_had_ended_in_the_run()
+    {
+        (int Second, string Command)[] run =
+        [
+            (0, "EXPIRE y7.b 1000"), (1, "PEXPIRE y7.a 1500"), (2, "GET y7.a"), (60, "DEL y7.a"), (90, "GET y7.b"),
+        ];
+        var history = Record(run.Select(one => new[] { Invoke(one.Command.Split(' ')) }));
+        history = new([.. history.Select(one => one with { Time = run[one.Index / 2].Second * 1_000_000_000L })]);
+        using var codec = new CanaryCodec(1);
+        var workload = RedisModelWorkload.Kind.Create(new(RedisModelWorkload.Kind, new SeededRandom(1), codec));
+
+        Assert.That(
+            ReplayText.ListRows("redis", workload, RecordedRequest.Extract(history, Sought)),
+            Is.EqualTo(
+            [
+                "EXPIRE y${ns}.b 1000", "PEXPIRE y${ns}.a 1500", "GET y${ns}.a", "SLEEP 1550", "DEL y${ns}.a",
+                "GET y${ns}.b",
+            ]));
+    }
 
     [Test]
     public async Task A_correct_node_gives_no_requests() =>
@@ -67,21 +101,23 @@ internal sealed class RequestShrinkerTests
         Assert.That(lines[1], Does.Contain("sqs delete-message").And.Contain("PASTE-ReceiptHandle-HERE"));
     }
 
-    private static async Task<List<string>?> ShrinkAsync(Func<Counters> createNode)
+    private static async Task<List<string>?> ShrinkAsync(Func<Counters> createNode, Finding? sought = null)
     {
-        var history = Record(Run.Select(line => line.Split(" + ").Select(command => command.Split(' '))
-            .Select(words => RedisProgram.Of(RedisHistory.Command, words[1].Split('.')[0], [words])).ToArray()));
-        var shrinker = new RequestShrinker("redis", Sought, _ => Start(createNode()), TimeProvider.System);
-
+        var history = Record(Run.Select(line => line.Split(" + ").Select(one => Invoke(one.Split(' '))).ToArray()));
+        var recorded = RecordedRequest.Extract(history, sought ??= Sought, revealed: Sought);
+        var shrinker = new RequestShrinker("redis", sought, _ => Start(createNode()), TimeProvider.System);
 
         // One task runs at a time, so every request of a wave has read its counter before the first one writes.
         var found = await new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler)
-            .StartNew(() => shrinker.RunAsync(RecordedRequest.Extract(history, Sought), TimeSpan.MaxValue, default))
+            .StartNew(() => shrinker.RunAsync(recorded, TimeSpan.MaxValue, default))
             .Unwrap();
         return found is var (requests, _) ? Format("redis", RedisModelWorkload.Kind, requests) : null;
 
         static Task<Func<IClient>> Start(IClient node) => Task.FromResult<Func<IClient>>(() => node);
     }
+
+    private static Invocation Invoke(string[] words) =>
+        RedisProgram.Of(RedisHistory.Command, words[1].Split('.')[0], [words]);
 
     private static List<string> Format(string protocol, WorkloadKind kind, List<RecordedRequest> requests)
     {

@@ -19,5 +19,5 @@ internal sealed record MissedWritesExplanation : IssueExplanation
             + "absent-key and unlocked-read");
 
     internal override void Apply(ExplanationContext context) =>
-        AcceptSteps(context, step => step == StepEffects.Of(Because));
+        AcceptSteps(context, atMost: null, step => step == StepEffects.Of(Because));
 }

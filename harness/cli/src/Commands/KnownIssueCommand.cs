@@ -21,7 +21,7 @@ internal static class KnownIssueCommand
         var directories = new Argument<string[]>("directory")
         {
             Description = "Folders of runs, campaigns or comparisons with lives. More runs give a better entry. "
-                + "[default: the last one]",
+                + "Of a nightly with --last-good, only the old bugs are drafted. [default: the last one]",
             Arity = ArgumentArity.ZeroOrMore,
         };
         var addTo = new Option<string?>("--add-to")
@@ -103,6 +103,8 @@ internal static class KnownIssueCommand
     private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)
     {
         var passed = 0;
+        foreach (var campaign in paths.Where(NewCauses.IsCampaign))
+            session.KeepOldBugs(campaign);
         var withLives = paths.Where(session.AddLives).ToList();
         foreach (var folder in paths.SelectMany(path =>
             NewCauses.IsCampaign(path) ? NewCauses.OfCampaign(path).Select(found => found.Run.Root)

@@ -1,10 +1,14 @@
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
@@ -13,18 +17,45 @@ internal sealed class CampaignStagesTests
 {
     private const string PullRequest = "pull-request --against /bin/false --known-issues elastickv --drop-known U-70";
 
-    [TestCase(PullRequest, "fixed bugs, answers, runs, repeats on the base, cost")]
-    [TestCase($"{PullRequest} --separate --shard 1/3", "runs, repeats on the base")]
+    [TestCase(PullRequest, "fixed bugs, answers, runs, repeats on the base, request files, cost")]
+    [TestCase($"{PullRequest} --separate --shard 1/3", "runs, repeats on the base, request files")]
     [TestCase($"{PullRequest} --separate --shard 2/3", "answers")]
     [TestCase($"{PullRequest} --separate --shard 3/3", "fixed bugs, cost")]
-    [TestCase("pull-request", "runs")]
-    [TestCase("gate", "answers, runs, cost")]
-    [TestCase("gate --against /bin/false", "lives, answers, runs, repeats on the base, cost")]
-    [TestCase("gate --no-encryption", "runs")]
-    [TestCase("nightly --generator classic --budget 10m", "lives, answers, runs")]
-    [TestCase("soak --known-issues elastickv --drop-known U-70", "runs")]
+    [TestCase("pull-request", "runs, request files")]
+    [TestCase("gate", "answers, runs, request files, cost")]
+    [TestCase("gate --against /bin/false", "lives, answers, runs, repeats on the base, request files, cost")]
+    [TestCase("gate --no-encryption", "runs, request files")]
+    [TestCase("nightly --generator classic --budget 10m", "lives, answers, runs, request files")]
+    [TestCase("nightly --budget 10m --last-good /bin/false", "lives, answers, runs, request files, sorting of new causes")]
+    [TestCase("soak --known-issues elastickv --drop-known U-70", "runs, request files")]
     public async Task Each_kind_and_shard_has_its_stages(string words, string stages) =>
         Assert.That(await PlanAsync(words.Split(' ')), Does.Contain($"\nstages: {stages}\n"));
+
+    [TestCase("gate --last-good /bin/false", "for nightly only")]
+    [TestCase("nightly --last-good /bin/false --against /bin/true", "give only one")]
+    [TestCase("nightly --driver process --last-good missing", "--last-good missing is not a file")]
+    public async Task A_wrong_last_good_build_is_refused(string words, string reason) =>
+        (await CommandLineRun.OfAsync(["campaign", .. words.Split(' '), "--dry-run"])).IsBadInput(reason);
+
+    [Test]
+    public void The_runs_of_a_nightly_leave_time_to_sort_the_causes_that_may_be_old()
+    {
+        var subject = new CampaignSubject(new(Driver.Process, ""), MachineAbilities.OfContainers, new("process", "/new"));
+        var order = CreateOrder("nightly") with { Budget = TimeSpan.FromMinutes(30), Jobs = 3, Subjects = [subject] };
+        var sorting = order with { LastGood = new(new("process", "/earlier"), TimeSpan.Zero) };
+
+        Assert.That(Reserve(order, "stale-read"), Is.Zero);
+        Assert.That(Reserve(sorting, "cleartext"), Is.Zero);
+        Assert.That(Reserve(sorting, "stale-read", "stale-read"), Is.EqualTo(2));
+        Assert.That(Reserve(sorting, "stale-read", "not-atomic", "left-out", "wrong-order"), Is.EqualTo(6));
+
+        static double Reserve(CampaignOrder order, params string[] causes) => SortingTime.Reserve(
+            order,
+            causes.Select(cause => CampaignSample.Outcome(CampaignSample.Run(cause), Verdict.Invalid, seconds: 60) with
+            {
+                Judgement = CampaignSample.Judgement(Verdict.Invalid, mechanism: cause),
+            })).TotalMinutes;
+    }
 
     [TestCase("", false)]
     [TestCase("\"complete\": true,", true)]
@@ -161,7 +192,7 @@ internal sealed class CampaignStagesTests
     [Test]
     public async Task A_nightly_announces_the_time_of_all_its_stages() => Assert.That(
         await PlanAsync("nightly", "--generator", "classic", "--no-scenarios", "--budget", "30m"),
-        Does.Contain("about 44 min in all").And.Contain("time: lives 4 min, answers 8 min, runs 30 min, cost 1.7 min"));
+        Does.Contain("about 44 min in all").And.Contain("time: lives 4 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
 
     [TestCase("pull-request --against /bin/false", "time: answers 6 min,")]
     [TestCase("nightly --generator classic --budget 10m", "time: lives 1 min,")]

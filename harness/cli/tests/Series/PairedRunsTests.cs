@@ -29,6 +29,19 @@ internal sealed class PairedRunsTests
     public void A_worse_build_is_blamed(double rate, double baseRate, double least) =>
         Assert.That(Simulate(rate, baseRate, repeat: 1), Is.GreaterThanOrEqualTo(least));
 
+    [TestCase("DEL on a set: the reply is wrong", CauseStatus.Shared)]
+    [TestCase("many kinds of request: the reply is wrong", CauseStatus.Shared)]
+    [TestCase("LTRIM on a list: the stored value is wrong", CauseStatus.New)]
+    [TestCase(null, CauseStatus.New)]
+    public void The_base_excuses_only_the_same_wrong_step(string? stepOfBase, CauseStatus status)
+    {
+        var wrong = Stale with { Step = "DEL on a set: the reply is wrong" };
+
+        var found = Compare(_ => Showing(wrong), _ => Showing(wrong with { Step = stepOfBase })).Causes.Single();
+
+        Assert.That((found.Step, found.Status), Is.EqualTo((wrong.Step, status)));
+    }
+
     [Test]
     public void A_certain_bug_takes_four_pairs_and_is_the_only_one_blamed()
     {

@@ -38,6 +38,12 @@ internal sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, Run
 
     public Verdict Verdict => Outcome.Verdict;
 
+    /// <summary>The worst result of sorting the run's new causes; null if they do not decide what it counts as.</summary>
+    internal Verdict? Sorted { get; init; }
+
+    /// <summary>The verdict with which the run counts for its campaign.</summary>
+    internal Verdict Counted => Sorted ?? Verdict;
+
     /// <summary>The campaign's outcome rules as they apply to this plan.</summary>
     public OutcomePolicy Policy => new()
     {

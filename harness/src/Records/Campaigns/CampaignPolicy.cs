@@ -11,7 +11,7 @@ internal static class CampaignPolicy
     /// <summary>Lists all reasons why a campaign is not valid. The most severe determines its verdict.</summary>
     public static IEnumerable<CampaignObjection> Objections(CampaignResult result) =>
     [
-        .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
+        .. result.Final.Where(outcome => outcome.Counted == Verdict.Invalid)
             .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
         .. from stage in result.StageReports
            from check in stage.Checks
@@ -52,7 +52,7 @@ internal static class CampaignPolicy
     public static ImmutableArray<CampaignOutcome> SelectFinal(ImmutableArray<CampaignOutcome> attempts) =>
     [
         .. from same in attempts.GroupBy(attempt => attempt.Run.Id, StringComparer.Ordinal)
-           select same.FirstOrDefault(attempt => attempt.Verdict == Verdict.Invalid)
+           select same.Where(attempt => attempt.Verdict == Verdict.Invalid).MaxBy(attempt => attempt.Counted)
                ?? same.FirstOrDefault(attempt => attempt.Outcome is { LastingDoubt: not null } or { Reason: OutcomeReason.ComparisonUndecided })
                ?? same.Last(),
     ];

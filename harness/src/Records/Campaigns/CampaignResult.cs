@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -42,6 +43,9 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
 
     internal List<StageReport> StageReports =>
         KnownReports.GetValue(this, result => [.. result.Stages.Select(stage => stage.Describe(result))]);
+
+    /// <summary>The new causes by their <see cref="CauseSorting.Name"/>; null without a last good build.</summary>
+    internal Dictionary<string, SortedCause>? SortedCauses => Find<LastGoodResult>()?.Sort(Outcomes);
 
     /// <summary>Summary lines that report the code coverage of a coverage build.</summary>
     public ImmutableArray<string> CodeCoverage { get; init; } = [];
@@ -93,11 +97,8 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     /// <summary>Rebuilds the result with the build comparisons and reports stored in the campaign's folder.</summary>
     public CampaignResult WithComparisons(CampaignFolder folder)
     {
-        var comparisons = ComparisonFile.ReadAll(folder.Root);
-        return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)])
-        {
-            Stages = StageResults.Read(folder.Root),
-        };
+        var (comparisons, stages) = (ComparisonFile.ReadAll(folder.Root), StageResults.Read(folder.Root));
+        return new(Campaign, LastGoodResult.Weigh(stages, [.. Outcomes.Select(Compare)])) { Stages = stages };
 
         CampaignOutcome Compare(CampaignOutcome outcome)
         {

@@ -40,6 +40,9 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
     /// <summary>Whether an undecided run gets a second attempt.</summary>
     internal Func<bool> Retries { get; init; } = () => true;
 
+    /// <summary>Returns the part of the budget that later stages need for the runs so far.</summary>
+    internal Func<IEnumerable<CampaignOutcome>, TimeSpan> Reserve { get; init; } = _ => TimeSpan.Zero;
+
     /// <summary>
     /// Whether the caller shares one budget among several calls. It then passes only the time that is left, and gives
     /// each run a deadline.
@@ -69,7 +72,7 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
             {
                 if (isBeside)
                     (began, isBeside) = (time.GetTimestamp(), !Earlier.IsCompleted);
-                var left = isLimited ? budget - time.GetElapsedTime(began) : TimeSpan.MaxValue;
+                var left = isLimited ? budget - time.GetElapsedTime(began) - Reserve(outcomes) : TimeSpan.MaxValue;
                 var hasRoom = running.Count < (isBeside ? Math.Min(Jobs - 1, JobsBeside) : Jobs)
                     && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
                 var run = !hasRoom ? null

@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -32,10 +33,9 @@ internal static class KnownIssueDraft
         var signatures = List(occurrences.Select(one => one.Cause.Signature!));
         var dropped = List(occurrences.Where(one => !one.Cause.InFlight.IsEmpty).SelectMany(one => one.Timeline)
             .Select(happened => happened.Data).OfType<RequestDropped>().Select(request => request.Command));
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Identify(cause))));
         var entry = new JsonObject
         {
-            ["id"] = $"{cause.Mechanism}-{hash[..IdDigits]}",
+            ["id"] = NameEntry(cause),
             ["link"] = "",
             ["summary"] = cause.What,
             ["signature"] = signatures.Count > 1 ? signatures : JsonValue.Create(cause.Signature),
@@ -44,20 +44,21 @@ internal static class KnownIssueDraft
             entry["explains"] = RemoveDefaults(JsonSerializer.SerializeToNode(explanations, Options)!);
         if (List(occurrences.SelectMany(one => one.Cause.Consequences)) is { Count: > 0 } consequences)
             entry["consequences"] = consequences;
-        if (scenario is not null)
+        if (occurrences.Select(one => one.Requests).OfType<string>().FirstOrDefault() is { } requests)
+            (entry["needs"], entry["reproduction"]) = ("requests", new JsonObject { ["run"] = requests });
+        else if (scenario is not null)
             entry["scenario"] = scenario;
         if (dropped.Count > 0)
             entry["avoid"] = new JsonObject { ["commands"] = dropped };
         return entry;
     }
 
-    /// <summary>
-    /// Returns a string that tells bugs apart: the failure's signature. For wrongly executed requests, which can share
-    /// a signature, the diagnosis is appended.
-    /// </summary>
-    internal static string Identify(Cause cause) =>
-        cause.Parts.Any(part => part.Steps is not null)
-            ? $"{cause.Signature}: {cause.First.Diagnosis}" : cause.Signature!;
+    /// <summary>Returns the placeholder id of a cause's entry, which is also fit for a file name.</summary>
+    internal static string NameEntry(Cause cause)
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(CauseIdentity.Of(cause).Appearance));
+        return $"{cause.Mechanism}-{Convert.ToHexStringLower(hash)[..IdDigits]}";
+    }
 
     /// <summary>
     /// Checks whether a draft matches lost or wrong data by symptom alone, and so would hide other bugs.
@@ -67,8 +68,8 @@ internal static class KnownIssueDraft
         var isSymptom = MechanismCatalogue.All.Any(mechanism => mechanism.Name == cause.Mechanism
             && (mechanism.Scope is MechanismScope.Key or MechanismScope.Replicas
                 || mechanism == RankedMechanisms.LogNotApplied || mechanism == RankedMechanisms.RowNotLogged));
-        return isSymptom && !draft.Explanations.Any(explanation =>
-            explanation is WrongStepsExplanation or NodeDownExplanation or FindingsExplanation { When: not null });
+        return isSymptom && !draft.Explanations.Any(explanation => explanation is WrongStepsExplanation
+            or NodeDownExplanation or FindingsExplanation { When: not null } or FindingsExplanation { Message: not null });
     }
 
     private static JsonNode RemoveDefaults(JsonNode node) => node switch

@@ -11,6 +11,8 @@ namespace Elastickv.Jepsen.Cli.Commands.Options;
 /// </summary>
 internal sealed class AgainstOptions
 {
+    private const string LastGoodOption = "--last-good";
+
     private static readonly TimeSpan DefaultBudget = TimeSpan.FromMinutes(30);
 
     private readonly Option<string?> _base = new(DriverRequest.AgainstOption)
@@ -21,10 +23,17 @@ internal sealed class AgainstOptions
         HelpName = "BINARY|IMAGE",
     };
 
+    private readonly Option<string?> _lastGood = new(LastGoodOption)
+    {
+        Description = "For nightly, the last build that passed. A new cause that it shows too, or a wrong answer that "
+            + "does not recur, is then only a warning. Exposed data and lost writes always fail.",
+        HelpName = "BINARY|IMAGE",
+    };
+
     private readonly Option<string?> _budget = new("--against-budget")
     {
-        Description =
-            "Time limit for the extra runs of --against, such as 90s or 1h. [default: 30m; none with --repeat]",
+        Description = "Time limit for the extra runs on an earlier build, such as 90s or 1h. "
+            + "[default: 30m for --against; none with --repeat]",
     };
 
     private readonly Option<string?> _commit = new("--against-commit")
@@ -35,37 +44,31 @@ internal sealed class AgainstOptions
 
     public IEnumerable<Option> All => [_base, _budget, _commit];
 
+    public Option LastGood => _lastGood;
+
     /// <summary>Returns the base build, or null without <c>--against</c>.</summary>
     /// <exception cref="BadInputException">The base does not fit a driver, or the budget is no duration.</exception>
-    public BaseBuild? Read(ParseResult parsed, IReadOnlyList<Driver> drivers, bool repeats)
-    {
-        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text, _budget.Name) : (TimeSpan?)null;
-        var commit = parsed.GetValue(_commit);
-        if (commit is not null && (commit.Length < 7 || !commit.All(char.IsAsciiHexDigit)))
-            throw new BadInputException($"--against-commit {commit} is not a hash: give what git rev-parse prints.");
-        if (commit is not null && parsed.GetValue(_base) is null)
-            throw new BadInputException("--against-commit needs a base: add --against.");
-        if (parsed.GetValue(_base) is not { } name)
-            return budget is null ? null : throw new BadInputException("--against-budget needs a base: add --against.");
-        if (drivers is not [var driver])
-            throw new BadInputException("--against takes one driver: name only one with --driver.");
-        Check(name, driver);
-        return new BaseBuild(
-            Subjects.Name(driver, name, name, commit), budget ?? (repeats ? Timeout.InfiniteTimeSpan : DefaultBudget))
-        {
-            NamedCommit = commit,
-        };
-    }
+    public BaseBuild? Read(ParseResult parsed, IReadOnlyList<Driver> drivers, bool repeats) =>
+        Read(parsed, _base, drivers, repeats ? Timeout.InfiniteTimeSpan : DefaultBudget);
 
-    public static void Check(string name, Driver driver)
+    /// <summary>Returns a campaign's base or its last good build. It has at most one of them.</summary>
+    /// <param name="budget">The budget of its runs.</param>
+    /// <exception cref="BadInputException">Both are given, or an option is wrong.</exception>
+    public (BaseBuild? Against, BaseBuild? LastGood) Read(
+        ParseResult parsed, IReadOnlyList<Driver> drivers, TimeSpan budget) =>
+        parsed.GetValue(_lastGood) is null ? (Read(parsed, drivers, repeats: false), null)
+        : parsed.GetValue(_base) is null ? (null, Read(parsed, _lastGood, drivers, SortingTime.FindOvertime(budget)))
+        : throw new BadInputException($"{LastGoodOption} and --against both name an earlier build: give only one.");
+
+    public static void Check(string name, Driver driver, string option = DriverRequest.AgainstOption)
     {
         const UnixFileMode Execute = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
         if (driver == Driver.Docker && (File.Exists(name) || name is "" or ['.' or '/', ..]))
-            throw new BadInputException($"--against {name} is not an image: name one, or use --driver process.");
+            throw new BadInputException($"{option} {name} is not an image: name one, or use --driver process.");
         if (driver == Driver.Process && !File.Exists(name))
-            throw new BadInputException($"--against {name} is not a file: name a binary, or use --driver docker.");
+            throw new BadInputException($"{option} {name} is not a file: name a binary, or use --driver docker.");
         if (driver == Driver.Process && (File.GetUnixFileMode(name) & Execute) == UnixFileMode.None)
-            throw new BadInputException($"--against {name} is not executable: run chmod +x on it.");
+            throw new BadInputException($"{option} {name} is not executable: run chmod +x on it.");
     }
 
     /// <summary>
@@ -73,8 +76,24 @@ internal sealed class AgainstOptions
     /// </summary>
     public static string? ImpliedByBase(ParseResult parsed) =>
         parsed.CommandResult.Children.OfType<OptionResult>()
-            .Any(given => given is { Option.Name: DriverRequest.AgainstOption, Tokens: [var build] }
-            && File.Exists(build.Value))
+            .Any(given => given is { Option.Name: DriverRequest.AgainstOption or LastGoodOption, Tokens: [var one] }
+            && File.Exists(one.Value))
             ? DriverRequest.Process
             : null;
+
+    private BaseBuild? Read(ParseResult parsed, Option<string?> build, IReadOnlyList<Driver> drivers, TimeSpan usual)
+    {
+        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text, _budget.Name) : (TimeSpan?)null;
+        var commit = parsed.GetValue(_commit);
+        if (commit is not null && (commit.Length < 7 || !commit.All(char.IsAsciiHexDigit)))
+            throw new BadInputException($"--against-commit {commit} is not a hash: give what git rev-parse prints.");
+        if (commit is not null && parsed.GetValue(build) is null)
+            throw new BadInputException("--against-commit needs a base: add --against.");
+        if (parsed.GetValue(build) is not { } name)
+            return budget is null ? null : throw new BadInputException("--against-budget needs a base: add --against.");
+        if (drivers is not [var driver])
+            throw new BadInputException($"{build.Name} takes one driver: name only one with --driver.");
+        Check(name, driver, build.Name);
+        return new BaseBuild(Subjects.Name(driver, name, name, commit), budget ?? usual) { NamedCommit = commit };
+    }
 }

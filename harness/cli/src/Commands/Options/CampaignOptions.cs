@@ -87,7 +87,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
         .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios, _separate,
-        _failFast, _dryRun, _acceptRare,
+        _failFast, _dryRun, _acceptRare, _against.LastGood,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -105,7 +105,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             [.. named.Select(subject => subject with { Setup = setup, Requests = files, Known = known })];
         var budget = ReadBudget(parsed, kind);
         var change = parsed.GetValue(_diff) is { } diff ? await SourceChange.ReadAsync(diff, stop) : null;
-        var against = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], repeats: false);
+        var (against, lastGood) = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], budget);
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
         validate?.Invoke(order);
@@ -156,6 +156,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 KnownIssues = known,
                 Archive = archive,
                 Against = against,
+                LastGood = lastGood,
                 Change = change,
                 Baseline = baseline,
                 Store = parsed.GetRequiredValue(_store),

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Series;
+using Elastickv.Jepsen.Cli.Jobs.Shrinking;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -26,6 +27,8 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
             ReadAnswers(parsed, order),
             order.RunShard is null ? null : new RunsStage(order, faults),
             order is { RunShard: not null, Against: { } against } ? new BaseStage(order, against, faults) : null,
+            order is { RunShard: not null, Kind.SweepsAllPoints: false } ? new RequestsStage(order) : null,
+            order.LastGood is { } lastGood ? new LastGoodStage(order, lastGood, faults) : null,
             CostStage.Plan(order, _duration.Read(parsed), defaults => _budgets.Read(parsed, defaults)),
         ];
         return [.. stages.OfType<ICampaignStage>()];

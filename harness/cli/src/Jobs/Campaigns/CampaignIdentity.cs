@@ -70,6 +70,8 @@ internal static class CampaignIdentity
             shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
         if (order.IsSeparate)
             shared["--separate"] = "given";
+        if (order.LastGood is { } lastGood)
+            shared["--last-good"] = lastGood.Node.Commit ?? "given";
         return shared;
     }
 

@@ -41,7 +41,7 @@ internal static class CampaignKinds
             Budget = TimeSpan.FromHours(1),
             // All shards must choose the same runs, whatever their machines.
             JobsPerCore = shard => shard.Count == 1 ? FullLoad : 0,
-            OwnOptions = ["--seed", "--generator", "--no-scenarios"],
+            OwnOptions = ["--seed", "--generator", "--no-scenarios", "--last-good"],
             // That promise needs the comparison of encrypted and clear, and a campaign has only one.
             AnswersBase = order =>
                 order.Campaign.RequiredPromises.Contains(AnswerPromise.Unchanged.Id) ? null : order.Against,

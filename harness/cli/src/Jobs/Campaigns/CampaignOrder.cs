@@ -68,6 +68,9 @@ internal sealed record CampaignOrder
     /// <summary>The base build on which violating plans are rerun; null for none.</summary>
     public BaseBuild? Against { get; init; }
 
+    /// <summary>The last build whose nightly passed, which only sorts new causes; null for none.</summary>
+    public BaseBuild? LastGood { get; init; }
+
     /// <summary>The source diff whose statements get coverage reports and targeted faults; null for none.</summary>
     public SourceChange? Change { get; init; }
 

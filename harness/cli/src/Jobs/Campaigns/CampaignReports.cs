@@ -35,6 +35,12 @@ internal static class CampaignReports
         await JobSummary.AppendAsync(markdown, output);
         if (result.Find<PointsResult>()?.Points is { } points)
             await WritePointsAsync(points, folder, result.Campaign.Shard == Shard.Whole, output);
+        if (Annotations.IsGitHubActions && result.Campaign.Shard == Shard.Whole)
+        {
+            foreach (var line in Annotations.Format(CampaignCause.Of(result).Where(cause => cause.IsWarning)))
+                await output.WriteLineAsync(line);
+        }
+
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
 
         // In a merge, a run that executed but lost its files also has no verdict.

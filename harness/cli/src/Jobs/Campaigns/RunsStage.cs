@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -44,6 +45,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
                 Jobs = CampaignJobs.Fit(order.Jobs, order.Store, context.Output),
                 Earlier = context.Earlier,
                 JobsBeside = order.JobsBeside,
+                Reserve = done => share < 1 ? TimeSpan.Zero : SortingTime.Reserve(order, done),
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
             }.RunAsync(planned, budget.FindLeft(share), context.Stop);
@@ -51,7 +53,8 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
 
         // A regression of a fixed bug fails even if the base shares it.
         void Fail(CampaignOutcome run) =>
-            context.HasFailed |= order.Against is null || run.Outcome.NewCauses.Any(cause => !cause.Unfixed.IsEmpty);
+            context.HasFailed |= order is { Against: null, LastGood: null } || run.Outcome.NewCauses.Any(cause =>
+                !cause.Unfixed.IsEmpty || (order.LastGood is not null && CauseGravity.IsGrave(cause)));
 
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken stop)
         {
@@ -60,7 +63,8 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
             var done = await launcher.RunAsync(timed, RunPurpose.Campaign, stop, at => underWay.Begin(run.Id, at));
 
             // Unless the finding may pass, a comparison with the base makes the repeats, and --fail-fast wants none.
-            if (!context.SkipsRepeats && (order.AcceptsRare || order is { Against: null, FailsFast: false }))
+            if (!context.SkipsRepeats && order.LastGood is null
+                && (order.AcceptsRare || order is { Against: null, FailsFast: false }))
                 done = await rare.RepeatAsync(request, done, stop);
             ShardFile.KeepVerdict(folder, done.Folder);
             return done;

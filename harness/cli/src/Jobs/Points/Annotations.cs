@@ -1,9 +1,10 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>The workflow commands that mark lines of a pull request on GitHub.</summary>
+/// <summary>The workflow commands that show warnings on GitHub.</summary>
 internal static class Annotations
 {
     /// <summary>GitHub's limit on warnings shown per step.</summary>
@@ -15,8 +16,13 @@ internal static class Annotations
         $"::warning file={Escape(range.Point.File)},line={range.Point.Line},endLine={range.LastLine},"
         + "title=Not executed::No test of elastickv-jepsen executed this changed code.");
 
-    private static string Escape(string property) => PrintableText.Of(property.ReplaceLineEndings(" "))
-        .Replace("%", "%25", StringComparison.Ordinal)
+    public static IEnumerable<string> Format(IEnumerable<CampaignCause> warnings) => warnings.Take(Max).Select(cause =>
+        $"::warning title={Escape(cause.Title)}::{EscapeMessage(cause.Evidence)}");
+
+    private static string EscapeMessage(string text) =>
+        PrintableText.Of(text.ReplaceLineEndings(" ")).Replace("%", "%25", StringComparison.Ordinal);
+
+    private static string Escape(string property) => EscapeMessage(property)
         .Replace(":", "%3A", StringComparison.Ordinal)
         .Replace(",", "%2C", StringComparison.Ordinal);
 }

@@ -65,12 +65,12 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = jobs };
         await output.WriteLineAsync();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt, [.. bugs[one.Id]])).ToList();
-        await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))
+        await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))
         {
-            done = done.Add(id, comparison);
+            done = done.Add(plan.Id, comparison);
             context.HasFailed |= comparison.Verdict == Verdict.Invalid;
             ComparisonFile.WriteAll(folder.Root, done);
-            await output.WriteLineAsync(PrintableText.Of($"{id}: {comparison.Reason}"));
+            await output.WriteLineAsync(PrintableText.Of($"{plan.Id}: {comparison.Reason}"));
             var news = comparison.Causes.RemoveAll(cause => cause is { Known: not null, Verdict: Verdict.Valid });
             foreach (var line in SeriesText.List(comparison with { Causes = news }))
                 await output.WriteLineAsync(line);

@@ -42,13 +42,14 @@ internal sealed class BuildComparer : IDisposable
     /// <summary>How many clusters run at the same time.</summary>
     public int Jobs { get; init; } = 1;
 
-    /// <summary>
-    /// Runs the plans until each comparison ends, saving each result in the folder of the plan's first run.
-    /// </summary>
+    /// <summary>Whether each result is saved with its plan's first run, whose exit code it then decides.</summary>
+    public bool ChangesRuns { get; init; } = true;
+
+    /// <summary>Runs the plans until each comparison ends.</summary>
     /// <param name="group">Chooses the plan of each run.</param>
     /// <param name="plans">Its plans, at least one.</param>
     /// <returns>The result of each plan, as soon as it has one.</returns>
-    public async IAsyncEnumerable<(string Id, BuildComparison Result)> CompareAsync(
+    public async IAsyncEnumerable<(PlanComparison Plan, BuildComparison Result)> CompareAsync(
         ComparisonGroup group, IReadOnlyList<PlanComparison> plans)
     {
         var defect = plans[0].Requests[0].Plan.Settings.Defect;
@@ -64,7 +65,7 @@ internal sealed class BuildComparer : IDisposable
                 foreach (var plan in open.FindAll(one => one.Runs.IsDecided && !IsRunning(one)))
                 {
                     open.Remove(plan);
-                    yield return (plan.Id, await ConcludeAsync(plan));
+                    yield return (plan, await ConcludeAsync(plan));
                 }
 
                 await FinishRunAsync();
@@ -85,7 +86,7 @@ internal sealed class BuildComparer : IDisposable
         {
             if (!plan.Runs.IsDone)
                 plan.Runs.Interruption = "the comparison ended when another plan proved a regression";
-            yield return (plan.Id, await ConcludeAsync(plan));
+            yield return (plan, await ConcludeAsync(plan));
         }
     }
 
@@ -94,8 +95,9 @@ internal sealed class BuildComparer : IDisposable
     private async Task<BuildComparison> ConcludeAsync(PlanComparison plan)
     {
         var comparison = plan.Runs.Conclude() with { Base = _against.Node.Node, BaseDigest = _digest };
-        ComparisonFile.Write(plan.First.Folder, comparison);
-        if (!_stop.IsCancellationRequested)
+        if (ChangesRuns)
+            ComparisonFile.Write(plan.First.Folder, comparison);
+        if (ChangesRuns && !_stop.IsCancellationRequested)
             await UpdateReportsAsync(plan.First, plan.Requests[0]);
 
         // The first run alone was selected for its causes, and measures no rate.

@@ -15,11 +15,13 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
     /// violation of its kind matches, except accepted known issues.
     /// </summary>
     public static SoughtCause Of(Symptom seen) => new(
-        seen.IsConsequence ? $"{seen.Signature} (as a consequence)" : seen.Signature,
+        seen.IsConsequence ? NameConsequence(seen.Signature) : seen.Signature,
         other => seen.IsConsequence ? !other.IsAccepted && other.IsCalled(seen.Signature)
             : seen.Known is not null ? seen.Known == other.Known
             : seen.Identity.IsReproducedBy(other.Identity),
         seen.Trigger);
+
+    public static string NameConsequence(string mechanism) => $"{mechanism} (as a consequence)";
 
     public bool IsShownBy(RunSample run) => run.Symptoms.Any(Matches);
 

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
@@ -23,69 +24,87 @@ internal static class RequestSearch
 {
     private const int MaxLines = 30, MaxWidth = 600;
 
-    /// <summary>
-    /// Minimizes the requests that caused a model-based workload's wrong response. Does nothing for other causes.
-    /// </summary>
+    /// <summary>Returns the model-based workload that found a cause; null for other causes.</summary>
+    public static WorkloadKind? FindWorkload(Cause cause)
+    {
+        if (cause.First.Operations.IsEmpty || cause.First.Capture is not null
+            || WorkloadCatalogue.All.FirstOrDefault(one => cause.First.Key?.StartsWith(one.Letter) == true) is not { } kind)
+        {
+            return null;
+        }
+
+        using var codec = new CanaryCodec(1);
+        var part = kind.Create(new WorkloadTools(kind, new SeededRandom(1), codec));
+        using var owned = part as IDisposable;
+        return part is RedisModelWorkload or ServiceWorkload ? kind : null;
+    }
+
+    /// <summary>Runs the request half of <c>shrink</c>. Does nothing for a cause that has no such requests.</summary>
     /// <returns>Whether requests reproduced the cause.</returns>
     public static async Task<bool> RunAsync(
         ShrinkOrder order, TimeSpan budget, TextWriter output, CancellationToken stop)
     {
-        var finding = order.Cause.First;
-        var kind = WorkloadCatalogue.All.FirstOrDefault(one => finding.Key?.StartsWith(one.Letter) == true);
-        using var codec = new CanaryCodec(order.Plan.Seed);
-        var part = kind?.Create(new WorkloadTools(kind, new SeededRandom(order.Plan.Seed), codec));
-        using var owned = part as IDisposable;
-        if (part is not (RedisModelWorkload or ServiceWorkload) || finding.Operations.IsEmpty
-            || !File.Exists(order.Folder.History)
-            || RecordedRequest.Extract(HistoryReader.ReadFile(order.Folder.History).History, finding)
-                is not [_, ..] requests)
-        {
+        if (FindWorkload(order.Cause) is null || !File.Exists(order.Folder.History))
             return false;
-        }
-
-        await output.WriteLineAsync(PrintableText.Of(
-            $"replaying the {requests.Count} requests on {finding.Key}, with one node and no fault"));
-        var protocol = (part as ServiceWorkload)?.Protocol ?? RequestTable.Redis;
-        if (await SearchAsync(order, kind!, protocol, requests, budget, stop) is not var (fewest, proof))
+        await output.WriteLineAsync(
+            PrintableText.Of($"replaying the requests on {order.Cause.First.Key}, with one node and no fault"));
+        await using var progress = Heartbeat.Start("replaying", Console.Error);
+        if (await FindAsync(order, budget, stop) is not { Lines: var lines } found)
         {
             await output.WriteLineAsync("they do not reproduce it: it may need faults, more nodes or more load");
             return false;
         }
 
-        var lines = ReplayText.Format(protocol, part, fewest).ToList();
         var path = Path.Combine(order.Folder.Root, "requests.min.txt");
         await File.WriteAllLinesAsync(path, lines, stop);
-        var race = RecordedRequest.HasRace(fewest) ? ", in some tries" : "";
+        var race = found.IsRare ? ", in some tries" : "";
         await output.WriteLineAsync($"\nThese requests get a wrong answer from an empty node{race}:");
         foreach (var line in lines.Take(MaxLines))
             await output.WriteLineAsync($"  {PrintableText.Of(TextLayout.Shorten(line, MaxWidth))}");
-        await output.WriteLineAsync(PrintableText.Of(TextLayout.Shorten(proof.Message, MaxWidth)));
+        await output.WriteLineAsync(PrintableText.Of(TextLayout.Shorten(found.Proof.Message, MaxWidth)));
         await output.WriteLineAsync($"All {lines.Count} lines in full: {path}");
-        var test = await ShrunkTest.WriteAsync(order, protocol, ReplayText.ListRows(protocol, part, fewest), stop);
-        await output.WriteLineAsync($"{PrintableText.Of(test)}\n");
+        var (file, obstacle) = await ShrunkTest.WriteAsync(order, found, stop);
+        var test = Path.Combine(order.Folder.Root, "repro.txt");
+        if (file is not null)
+            File.Copy(file, test, overwrite: true);
+        await output.WriteLineAsync(PrintableText.Of(file is null
+            ? $"There is no file for repro: {obstacle}"
+            : $"As a test: elastickv-jepsen repro {ShellWords.Quote(test)}") + "\n");
         return true;
     }
 
-    private static async Task<(List<RecordedRequest>, Finding)?> SearchAsync(
-        ShrinkOrder order, WorkloadKind kind, string protocol, List<RecordedRequest> requests, TimeSpan budget,
-        CancellationToken stop)
+    /// <summary>Shrinks the requests of a cause that has a workload. Returns null if they do not reproduce it.</summary>
+    public static async Task<ShrunkRequests?> FindAsync(ShrinkOrder order, TimeSpan budget, CancellationToken stop)
     {
+        var (finding, kind) = (order.Cause.First, FindWorkload(order.Cause)!);
+        using var codec = new CanaryCodec(order.Plan.Seed);
+        var part = kind.Create(new WorkloadTools(kind, new SeededRandom(order.Plan.Seed), codec));
+        using var owned = part as IDisposable;
+        var protocol = (part as ServiceWorkload)?.Protocol ?? RequestTable.Redis;
+        var history = HistoryReader.ReadFile(order.Folder.History).History;
+        if (RequestShrinker.Restate(protocol, history, finding, stop) is not { } sought
+            || RecordedRequest.Extract(history, finding, sought) is not [_, ..] requests)
+        {
+            return null;
+        }
+
         // Values are sent as they are printed.
         var settings = order.Plan.Settings with
         {
             Workload = kind.Name,
-            Groups = null,
             ValueSize = 0,
             ValueShape = default,
         };
         using var disks = TemporaryFolder.Create("shrink");
         await using var cluster = new ClusterTwin(order.Subject.Node, settings, Path.Combine(disks.Path, "node"));
-        await using var progress = Heartbeat.Start("replaying", Console.Error);
         var workloads = new List<IWorkload>();
         try
         {
-            return await new RequestShrinker(protocol, order.Cause.First, StartAsync, TimeProvider.System)
-                .RunAsync(requests, budget, stop);
+            var shrinker = new RequestShrinker(protocol, sought, StartAsync, TimeProvider.System);
+            if (await shrinker.RunAsync(requests, budget, stop) is not var (fewest, proof))
+                return null;
+            var (lines, rows) = (ReplayText.Format(protocol, part, fewest), ReplayText.ListRows(protocol, part, fewest));
+            return new(protocol, [.. lines], rows, proof, shrinker.IsRare);
         }
         catch (ClusterException)
         {

@@ -1,10 +1,9 @@
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
-using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
-using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -13,23 +12,20 @@ namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
 /// <summary>Writes shrunk requests as a file for <c>repro</c>. The reference node supplies the right replies.</summary>
 internal static class ShrunkTest
 {
-    public const string FileName = "repro.txt";
+    private const int Rounds = 50, RareRounds = 400, PausedRounds = 5;
 
-    private const int Rounds = 50, RaceRounds = 400;
-
-    /// <summary>
-    /// Writes the reproduction file. Returns a line with the command to run it, or the reason that none was written.
-    /// </summary>
-    public static async Task<string> WriteAsync(
-        ShrinkOrder order, string protocol, List<string> rows, CancellationToken stop)
+    /// <summary>Writes the file into the run's folder. Returns its path, or else why there is none.</summary>
+    public static async Task<(string? Path, string? Obstacle)> WriteAsync(
+        ShrinkOrder order, ShrunkRequests found, CancellationToken stop)
     {
-        var table = protocol == RequestTable.Redis ? TableReader.ReadShipped().Tables[0] : new RequestTable(protocol);
-        var (settings, path) = (order.Plan.Settings with { Groups = null }, Path.Combine(order.Folder.Root, FileName));
+        var table = found.Protocol == RequestTable.Redis
+            ? TableReader.ReadShipped().Tables[0]
+            : new RequestTable(found.Protocol);
+        var (settings, path) = (order.Plan.Settings, CauseRequests.Locate(order.Folder.Root, order.Cause));
         using var disks = TemporaryFolder.Create("shrink");
-        await using var progress = Heartbeat.Start("finding the right replies", Console.Error);
         try
         {
-            var writer = new ReproductionWriter(settings);
+            var writer = new ReproductionWriter(settings) { Groups = settings.Groups };
             var (own, plain) = (Draft(writer), Draft(new ReproductionWriter()));
             var reference = Subjects.Name(Driver.Process, binary: null, image: null, commit: null);
             await using var correct = new RequestHost(plain, reference, RandomPlans.Defaults, $"{disks.Path}/a");
@@ -39,17 +35,21 @@ internal static class ShrunkTest
                 (row, space) => correct.SendAsync(row, space, stop),
                 (row, space) => tested.SendAsync(row, space, stop));
             if (judged is null)
-                return "There is no file for repro, because no single reply is wrong by itself.";
-            var rounds = own.Rows.Exists(row => row.Sides.Count > 1) ? RaceRounds : Rounds;
-            await File.WriteAllTextAsync(path, writer.Format(table, Route.Direct, rounds, judged), stop);
-            return $"As a test: elastickv-jepsen repro {ShellWords.Quote(path)}";
+                return (null, "no single reply is wrong by itself.");
+            var rounds = found.IsRare ? RareRounds
+                : own.Rows.Exists(row => row.Sides[0][0].IsSleep) ? PausedRounds
+                : Rounds;
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            var text = writer.Format(table, Route.Direct, rounds, judged);
+            await File.WriteAllTextAsync(path, text, CancellationToken.None);
+            return (path, null);
         }
         catch (Exception failure) when (failure is ClusterException or IOException or MalformedInputException)
         {
-            return $"There is no file for repro: {failure.Message}";
+            return (null, failure.Message);
         }
 
         RequestFile Draft(ReproductionWriter writer) =>
-            RequestFile.Parse(writer.Format(table, Route.Direct, 1, [.. rows, "=> {}"]), FileName);
+            RequestFile.Parse(writer.Format(table, Route.Direct, 1, [.. found.Rows, "=> {}"]), path);
     }
 }

@@ -26,6 +26,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
     private const int MaxRounds = 5;
 
     private readonly DraftedList _drafts = new();
+    private readonly HashSet<string> _leftOut = new(StringComparer.Ordinal);
     private readonly List<JsonObject> _lives = [];
     private readonly List<(string Folder, ImmutableArray<KnownIssue> Known)> _runs = [];
 
@@ -47,8 +48,16 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         return entries is not [];
     }
 
+    /// <summary>Leaves out the new causes that a nightly did not find on its last good build, and says so.</summary>
+    public void KeepOldBugs(string campaign)
+    {
+        foreach (var cause in NewCauses.ListNotOld(campaign).Where(_leftOut.Add))
+            Report($"Leaving out {cause}, which is not shown to be an old bug. To list it anyway, name only its run.");
+    }
+
     public void Add(string folder, StoredRun run, RunVerdict verdict)
     {
+        verdict = RemoveLeftOut(verdict);
         if (NewCauses.OfRun(verdict).Causes.IsEmpty)
             return;
         _drafts.Add(run, verdict, ErrorsAreBugs);
@@ -101,7 +110,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
             .Select(issue => issue with { Id = $"draft-{issue.Id}" });
         var run = StoredRun.Load(folder, faults) with { KnownIssues = [.. known, .. drafts] };
         using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
-        var verdict = RunJudge.Evaluate(run, workload, cancellationToken);
+        var verdict = RemoveLeftOut(RunJudge.Evaluate(run, workload, cancellationToken));
         var outcome = new OutcomePolicy { AcceptsKnown = true }.Decide(verdict);
         if (outcome.Verdict != Verdict.Invalid)
         {
@@ -123,6 +132,12 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
             _drafts.Widen(run, verdict);
         return false;
     }
+
+    private RunVerdict RemoveLeftOut(RunVerdict verdict) => verdict with
+    {
+        Causes = verdict.Causes.RemoveAll(cause =>
+            !CauseIdentity.IsCovered(cause) && _leftOut.Contains(CauseIdentity.Of(cause).Appearance)),
+    };
 
     private void Report(string line) => progress.WriteLine(ErrorLine.Of(line));
 }

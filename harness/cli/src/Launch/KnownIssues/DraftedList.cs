@@ -5,11 +5,12 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>The draft known-issue entries: one per new failure signature, merged across runs.</summary>
+/// <summary>The draft known-issue entries: one per new cause, merged across runs.</summary>
 internal sealed class DraftedList
 {
     private readonly List<(string? Entry, CauseOccurrence Occurrence, string? Scenario)> _seen = [];
@@ -44,10 +45,11 @@ internal sealed class DraftedList
                 continue;
             }
 
+            var entry = CauseIdentity.Of(cause).Appearance;
             foreach (var part in cause.Parts)
-                _entryOf.TryAdd(part.Signature, KnownIssueDraft.Identify(cause));
+                _entryOf.TryAdd(part.Signature, entry);
             var parts = cause.Parts.RemoveAll(part => IsEffect(part, cause));
-            Add(KnownIssueDraft.Identify(cause), cause with { Parts = parts }, run, verdict);
+            Add(entry, cause with { Parts = parts }, run, verdict);
         }
     }
 
@@ -68,7 +70,8 @@ internal sealed class DraftedList
         foreach (var cause in left)
         {
             var entry = cause.Parts.Select(part => _entryOf.GetValueOrDefault(part.Signature))
-                .FirstOrDefault(found => found is not null);
+                .Prepend(CauseIdentity.Of(cause).Appearance)
+                .FirstOrDefault(found => _seen.Exists(one => one.Entry == found));
             Add(entry ?? cause.Signature, cause, run, verdict);
         }
     }
@@ -98,6 +101,12 @@ internal sealed class DraftedList
 
     private void Add(string? entry, Cause cause, StoredRun run, RunVerdict verdict) => _seen.Add((
         entry,
-        new CauseOccurrence(cause, run.Timeline) { AllParts = [.. verdict.Causes.SelectMany(other => other.Parts)] },
+        new CauseOccurrence(cause, run.Timeline)
+        {
+            AllParts = [.. verdict.Causes.SelectMany(other => other.Parts)],
+            Requests = Path.GetFullPath(CauseRequests.Locate(run.Folder.Root, cause)) is var file && File.Exists(file)
+                ? file
+                : null,
+        },
         run.Plan.Scenario?.Name is { } name && IssueScenarios.IsAllowed(name) ? name : null));
 }

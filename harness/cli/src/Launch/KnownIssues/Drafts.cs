@@ -29,7 +29,9 @@ internal static class Drafts
         }
     }
 
-    /// <summary>Appends the entries that the file lacks and returns their ids.</summary>
+    /// <summary>
+    /// Appends the entries that the file lacks and returns their ids. Their request files are copied beside it.
+    /// </summary>
     /// <exception cref="BadInputException">The file is inaccessible and was left unchanged.</exception>
     public static IReadOnlyList<string> AddTo(string path, IReadOnlyList<JsonObject> entries)
     {
@@ -37,9 +39,18 @@ internal static class Drafts
             throw new BadInputException($"the list '{path}' is built in: give --add-to a file, and use both lists.");
         try
         {
+            var requests = new List<string>();
+            foreach (var run in entries.Select(entry => entry["reproduction"]?["run"]).OfType<JsonNode>())
+            {
+                requests.Add($"{run}");
+                run.ReplaceWith($"{CauseRequests.Folder}/{Path.GetFileName($"{run}")}");
+            }
+
             var (text, added) = KnownIssueAppender.Append(path, entries);
-            if (added.Count > 0)
-                Replace(new FileInfo(path), text);
+            if (added.Count == 0)
+                return added;
+            Replace(new FileInfo(path), text);
+            requests.ForEach(file => CauseRequests.Copy(file, Path.GetDirectoryName(Path.GetFullPath(path))!));
             return added;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -40,10 +41,11 @@ internal static class CampaignMerge
             .Select(same => same.FirstOrDefault(outcome => outcome.Judgement is not null) ?? same.First())
             .Select(outcome => outcome with { Waivers = campaign.Waivers, KnownIssues = campaign.KnownIssues });
         var copies = shards.GroupBy(shard => shard.Origin.Shard).ToList();
-        return new CampaignResult(campaign, [.. outcomes])
+        var stages = StageResults.Merge(shards.SelectMany(shard => shard.Result.Stages));
+        return new CampaignResult(campaign, LastGoodResult.Weigh(stages, [.. outcomes]))
         {
             Incomplete = [.. missing, .. copies.SelectMany(Unfinished)],
-            Stages = StageResults.Merge(shards.SelectMany(shard => shard.Result.Stages)),
+            Stages = stages,
             Sources = [.. shards.Select(shard => (shard.Origin.Shard, shard.Folder.Root))],
         };
     }

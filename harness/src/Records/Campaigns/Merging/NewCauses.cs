@@ -1,5 +1,9 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -43,6 +47,28 @@ internal static class NewCauses
         {
             throw new StoreException(
                 $"cannot read the campaign in {path}: {exception.Message} Name one of its runs.", exception);
+        }
+    }
+
+    /// <summary>Returns the appearance of each cause that a nightly sorted as anything but an old bug.</summary>
+    /// <exception cref="StoreException">The campaign's verdict is damaged.</exception>
+    public static List<string> ListNotOld(string path)
+    {
+        var file = new CampaignFolder(path, IsResumed: true).Verdict;
+        try
+        {
+            var causes = File.Exists(file) ? JsonNode.Parse(File.ReadAllBytes(file))?["causes"]?.AsArray() : null;
+            return
+            [
+                .. from cause in causes ?? []
+                   where cause?["sorted"]?.Deserialize<CauseClass>(CampaignVerdictFile.Options)
+                       is not (null or CauseClass.OldBug)
+                   select new CauseIdentity("", (string?)cause!["signature"]) { Step = (string?)cause["step"] }.Appearance,
+            ];
+        }
+        catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
+        {
+            throw new StoreException($"cannot read {file}: {exception.Message} Name one of its runs.", exception);
         }
     }
 

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -23,13 +25,19 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     public static ImmutableArray<CampaignCause> Of(CampaignResult result) =>
     [
         .. from found in HarmOrder.SortCauses(ListByFrequency(result), one => one.Cause, result.Campaign.KnownIssues)
-           orderby found.Compared?.Status ?? CauseStatus.Shared,
-               CauseIdentity.IsCovered(found.Cause), found.Status != New
+           orderby found.Compared?.Status ?? CauseStatus.Shared, CauseIdentity.IsCovered(found.Cause),
+               found.Sorted?.Class, found.Status != New
            select found,
     ];
 
     /// <summary>The worst result of comparing the cause against a base build; null if not compared.</summary>
     public ComparedCause? Compared { get; init; }
+
+    /// <summary>What a new cause turned out to be; null without a last good build.</summary>
+    public SortedCause? Sorted { get; init; }
+
+    /// <summary>The request file that shows the cause, and the command that sends it; null for none.</summary>
+    public (string Path, string Command)? Requests { get; init; }
 
     /// <summary>Whether a known issue covers the cause, and any comparison with a base build passed.</summary>
     public bool IsKnown => CauseIdentity.IsCovered(Cause) && Compared is null or { Verdict: Verdict.Valid };
@@ -37,12 +45,13 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>The result of repeating its run; null unless the cause is new and no repeat showed it.</summary>
     public SeenOnce? SeenOnce => CauseIdentity.IsCovered(Cause) ? null : Quickest.Judgement!.SeenOnce;
 
-    /// <summary>Whether the cause passes because it was seen only once.</summary>
-    public bool IsWarning => SeenOnce is { Accepted: true };
+    /// <summary>Whether the cause passes although it is not listed, because it is rare or old.</summary>
+    public bool IsWarning => SeenOnce is { Accepted: true } || Sorted?.Verdict == Verdict.Valid;
 
     /// <summary>A one-line description with the status, run count and known issue.</summary>
     public string Title => (Status is null ? "" : $"[{Status}] ")
         + (Compared is null ? "" : $"[{Compared.FormatStatus()}] ")
+        + (Sorted is null ? "" : $"[{ShortText.Of(Sorted.Label)}] ")
         + ShortText.Of(Cause.What)
         + (SeenOnce is null ? "" : $", {SeenOnce.Label}")
         + (Runs == 1 ? "" : $", in {Runs} runs")
@@ -97,6 +106,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         return new CampaignCause(cause, quickest, outcomes.Count, record, status)
         {
             Compared = FindComparison(cause, quickest),
+            Sorted = CauseSorting.IsNew(cause) ? result.SortedCauses?[CauseSorting.Name(cause)] : null,
+            Requests = CauseSorting.IsNew(cause) ? result.Find<RequestFilesResult>()?.Find(cause, result) : null,
         };
     }
 }

@@ -44,7 +44,7 @@ internal static class CampaignConclusion
 
     /// <summary>Checks whether a line holds a command, a path or a line to copy, which must not be wrapped.</summary>
     private static bool MustNotWrap(string line) => line.StartsWith("     ", StringComparison.Ordinal)
-        || line.TrimStart().Split(' ')[0] is "replay:" or "list:" or "logs" or "Details:"
+        || line.TrimStart().Split(' ')[0] is "replay:" or "list:" or "requests:" or "logs" or "Details:"
         || line.Contains("--allow-skip", StringComparison.Ordinal) || FeatureSurvey.HasLine(line);
 
     private static IEnumerable<string> Advise(CampaignDocument document)

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -14,14 +15,16 @@ internal static class CampaignHeadline
         var (verdict, gaps) = (result.Verdict, result.Gaps);
         var open = gaps.Where(gap => result.Campaign.IsComplete && !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
         var unmet = PromiseRow.ListUnmet(result).ToLookup(row => row.IsBroken, row => row.Promise.Id);
-        var ofCauses = result.Final.Any(run => run.Verdict == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
-        var warnings = CampaignCause.Of(result).Count(cause => cause.IsWarning);
+        var ofCauses = result.Final.Any(run => run.Counted == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
+        var warnings = CampaignCause.Of(result).Count(cause => cause.SeenOnce is { Accepted: true });
+        var lastGood = result.Find<LastGoodResult>()?.Build;
         var ofRuns = result.Undecided.Any() || result.LacksRuns ? Verdict.Unknown : Verdict.Valid;
         var stages = result.StageReports
             .ToLookup(one => one.Verdict != Verdict.Valid, one => (one.Verdict, one.Clause));
         (Verdict Weight, string? Text)[] parts =
         [
             .. stages[true],
+            .. CountSorted(result),
             (ofCauses, Causes(result)),
             (Verdict.Valid, warnings == 0 ? null : $"{Plural(warnings, "warning")} ({SeenOnce.Label})"),
             (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
@@ -38,7 +41,10 @@ internal static class CampaignHeadline
                 : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} allowed)"),
         ];
         var texts = parts.OrderByDescending(part => part.Weight).Select(part => part.Text).OfType<string>();
-        return $"{VerdictName.Of(verdict).ToUpperInvariant()}: {string.Join("; ", texts)}.";
+        var heading = verdict == Verdict.Valid && lastGood is not null
+            ? $"NO REGRESSION SHOWN since {ShortText.Of(lastGood)}"
+            : VerdictName.Of(verdict).ToUpperInvariant();
+        return $"{heading}: {string.Join("; ", texts)}.";
     }
 
     public static string Plural(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
@@ -50,9 +56,24 @@ internal static class CampaignHeadline
         return names.Count == 0 ? null : $"{title}: {string.Join(", ", names.Take(Named))}{rest}";
     }
 
+    private static IEnumerable<(Verdict, string?)> CountSorted(CampaignResult result) =>
+        from cause in result.SortedCauses?.Values.AsEnumerable() ?? []
+        group cause by cause.Class into same
+        orderby same.Key
+        select (same.First().Verdict, (string?)(same.Key switch
+        {
+            CauseClass.Grave => $"{Plural(same.Count(), "new cause")} of exposed data or lost writes",
+            CauseClass.Regression => $"{Plural(same.Count(), "regression")} since {ShortText.Of(same.First().LastGood)}",
+            CauseClass.OldBug => $"{Plural(same.Count(), "old bug")}, newly seen",
+            CauseClass.SeenOnce => $"{Plural(same.Count(), "wrong answer")} seen once",
+            _ => $"{Plural(same.Count(), "new cause")} that may be old or new",
+        }));
+
     private static string? Causes(CampaignResult result)
     {
         var causes = CampaignCause.Of(result);
+        if (causes.Any(cause => cause.Sorted is not null))
+            return null;
         var outcomes = result.Final.Select(run => run.Outcome.Reason).ToList();
         if (outcomes.Contains(OutcomeReason.WorseThanBase))
             return "worse than the base build";

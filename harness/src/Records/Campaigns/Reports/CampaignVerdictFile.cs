@@ -48,6 +48,8 @@ internal static class CampaignVerdictFile
                 found.Cause.NotAccepted,
                 found.Runs,
                 found.SeenOnce,
+                Sorted = found.Sorted?.Class,
+                Requests = found.Requests?.Path,
                 Replay = found.Quickest.Run.Command,
                 found.Quickest.Entry.Folder,
                 found.Record.Signatures,

@@ -188,7 +188,7 @@ internal static class JUnitReport
     /// Returns the JUnit element name for a verdict. Accepted known issues and waived items are <c>skipped</c>.
     /// </summary>
     private static string Kind(Verdict verdict, CampaignOutcome outcome) =>
-        outcome.Verdict < verdict || outcome.Outcome.Reason == OutcomeReason.NotTested ? "skipped"
+        outcome.Counted < verdict || outcome.Outcome.Reason == OutcomeReason.NotTested ? "skipped"
         : verdict == Verdict.Invalid ? "failure" : "error";
 
     private static XElement Problem(string kind, CheckResult answer, CampaignOutcome outcome)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Points;
 
@@ -13,6 +14,8 @@ internal static class StageResults
         AnswersResult.Read,
         folder => PointReport.Read(folder) is { } points ? new PointsResult(points) : null,
         folder => CostReport.Read(folder) is { } cost ? new CostResult(cost) : null,
+        RequestFilesResult.Read,
+        LastGoodResult.Read,
         SkippedStages.Read,
         OverdueStages.Read,
     ];
@@ -26,6 +29,7 @@ internal static class StageResults
     {
         CostResult.Delete(folder);
         LivesResult.Delete(folder);
+        LastGoodResult.Delete(folder);
         if (!comparesAnswers)
             AnswersResult.Delete(folder);
     }

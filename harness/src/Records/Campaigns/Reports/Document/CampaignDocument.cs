@@ -61,7 +61,7 @@ internal sealed class CampaignDocument(CampaignResult result)
         group MakePortable(item) with { Id = $"problem-{problem.Index + 1}" }
             by (item.Tone, IsWarning: item.Label == CampaignProblems.Warning) into same
         select same.Key.Tone == Tone.Bad ? new ReportSection("failed", "What failed", [.. same])
-            : same.Key.IsWarning ? new ReportSection("warnings", "New, but accepted as rare", [.. same])
+            : same.Key.IsWarning ? new ReportSection("warnings", "Not listed, but only a warning", [.. same])
             : new ReportSection("undecided", "What has no result", [.. same]);
 
     /// <summary>
@@ -115,6 +115,12 @@ internal sealed class CampaignDocument(CampaignResult result)
     {
         Command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory),
         Files = item.Files is null ? null : FormatFolder(item.Files),
+        Notes =
+        [
+            .. item.Notes.Select(note => note.Split(' ')[0] is "list:" or "requests:"
+                ? PortableCommand.Format(note, Environment.CurrentDirectory)
+                : note),
+        ],
         Symptoms = [.. item.Symptoms.Select(MakePortable)],
     };
 

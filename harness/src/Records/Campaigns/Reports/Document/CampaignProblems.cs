@@ -1,6 +1,9 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
@@ -24,7 +27,7 @@ internal static class CampaignProblems
         ReportItem[] others =
         [
             .. CampaignCause.Of(result).Where(cause => cause.IsWarning)
-                .Select(cause => Describe(cause) with { Label = Warning, Tone = Tone.Warning }),
+                .Select(cause => DescribeWarning(cause, result)),
             .. counts,
             .. promises,
             .. result.Undecided.Select(Describe),
@@ -52,17 +55,34 @@ internal static class CampaignProblems
 
     public static ReportItem Describe(CampaignCause cause)
     {
-        var rated = ReportItem.Problem(cause.Compared?.Verdict ?? cause.Quickest.Verdict, cause.Title);
-        return CauseProof.Describe(cause.Cause) with
+        var verdict = cause.Compared?.Verdict ?? cause.Sorted?.Verdict ?? cause.Quickest.Verdict;
+        var (rated, proof) = (ReportItem.Problem(verdict, cause.Title), CauseProof.Describe(cause.Cause));
+        return proof with
         {
+            Steps = cause.Requests is { Path: var file } ? [.. File.ReadLines(file)] : proof.Steps,
             Label = rated.Label,
             Text = rated.Text,
             Tone = rated.Tone,
             Files = cause.Quickest.Entry.Folder,
             Meaning = NameShard(cause.Quickest),
-            Notes = cause.SeenOnce is { } seen ? [.. RareViolation.Advise(seen, cause.Quickest.Entry.Folder!)] : [],
+            Notes =
+            [
+                .. cause.SeenOnce is { } seen ? RareViolation.Advise(seen, cause.Quickest.Entry.Folder!) : [],
+                .. cause.Sorted?.Notes ?? [],
+                .. cause.Requests is { Command: var command } ? [$"requests: {command}"] : (string[])[],
+            ],
             Command = cause.Quickest.Run.Command,
         };
+    }
+
+    private static ReportItem DescribeWarning(CampaignCause cause, CampaignResult result)
+    {
+        var item = Describe(cause) with { Label = Warning, Tone = Tone.Warning };
+        if (cause.Sorted?.Class != CauseClass.OldBug)
+            return item;
+        var list = ShellWords.Join(
+            [OwnCommand.Name, "known-issue", result.Find<LastGoodResult>()!.Folder, "--add-to", KnownIssueFile.Name]);
+        return item with { Notes = item.Notes.Add($"list: {list}") };
     }
 
     /// <summary>Adds each cause to the first failure with the same wrong command, or else to the list.</summary>

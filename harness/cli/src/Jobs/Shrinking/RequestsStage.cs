@@ -1,0 +1,79 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Series;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
+
+/// <summary>Looks for a request file for each new wrong answer of a campaign, unless the base gives that too.</summary>
+internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
+{
+    /// <summary>The searches of each job. A build with more wrong answers has a bug that the first ones show.</summary>
+    private const int MaxTurns = 6;
+
+    private static readonly TimeSpan PerCause = TimeSpan.FromSeconds(30);
+
+    /// <summary>The part of a search for shrinking. The rest confirms the result and finds the right replies.</summary>
+    private static readonly TimeSpan ForShrinking = TimeSpan.FromSeconds(16);
+
+    public string Name => "request files";
+
+    public async Task RunAsync(StageContext context)
+    {
+        var shared = CampaignCause.Of(context.Runs.WithComparisons(context.Folder))
+            .Where(cause => cause.Compared?.Verdict == Verdict.Valid).Select(cause => CauseSorting.Name(cause.Cause));
+        var open = CauseSorting.ListNew(context.Runs.Outcomes)
+            .ExceptBy(shared, same => same.Key, StringComparer.Ordinal)
+            .Select(same => same.Where(one => RequestSearch.FindWorkload(one.Cause) is not null).ToList())
+            .Where(same => same is [var one, ..] && !File.Exists(CauseRequests.Locate(context.Folder.Root, one.Cause)))
+            .ToList();
+        if (open.Count == 0 || context.Stop.IsCancellationRequested)
+            return;
+        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
+        var tried = open.Take(jobs * (order.Kind.IsAboutChange ? 1 : MaxTurns)).ToList();
+        await context.Output.WriteLineAsync($"\nlooking for the requests of {TextLayout.Count(tried.Count, "wrong answer")}"
+            + (tried.Count < open.Count ? $", of {open.Count}" : ""));
+        await using var progress = Heartbeat.Start("replaying requests", Console.Error);
+        await Parallel.ForEachAsync(tried, new ParallelOptions { MaxDegreeOfParallelism = jobs }, async (same, _) =>
+        {
+            var path = await SearchAsync(same, context);
+            await context.Output.WriteLineAsync(
+                PrintableText.Of($"  {CauseSorting.Name(same[0].Cause)}: {path ?? "no requests show it on a lone node"}"));
+        });
+    }
+
+    /// <summary>Tries the cause's runs in turn until the time is up. Returns the path of the file, or null.</summary>
+    private async Task<string?> SearchAsync(List<(CampaignOutcome Run, Cause Cause)> sightings, StageContext context)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
+        end.CancelAfter(PerCause);
+        var began = TimeProvider.System.GetTimestamp();
+        try
+        {
+            foreach (var (run, cause) in sightings.TakeWhile(_ => FindLeft() > TimeSpan.Zero))
+            {
+                var one = new ShrinkOrder(
+                    new RunFolder(run.Entry.Folder!), run.Run.Plan, cause, order.FindSubject(run.Run), PerCause);
+                if (await RequestSearch.FindAsync(one, FindLeft(), end.Token) is { } found
+                    && await ShrunkTest.WriteAsync(one, found, end.Token) is { Path: { } path })
+                    return CauseRequests.Copy(path, context.Folder.Root);
+            }
+        }
+        catch (Exception failure) when (failure is OperationCanceledException or IOException
+            || QuietRuns.IsUnusableBuild(failure))
+        {
+            // The cause is reported all the same, with its plan.
+        }
+
+        return null;
+
+        TimeSpan FindLeft() => ForShrinking - TimeProvider.System.GetElapsedTime(began);
+    }
+}

@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+
+/// <summary>A new cause's class, with the words in which reports give it.</summary>
+/// <param name="LastGood">The commit or name of the last good build.</param>
+internal sealed record SortedCause(CauseClass Class, string LastGood, ImmutableArray<Retrial> Trials)
+{
+    /// <summary>The best verdict that the campaign can have with this cause.</summary>
+    public Verdict Verdict => Class switch
+    {
+        CauseClass.Grave or CauseClass.Regression => Verdict.Invalid,
+        CauseClass.Undecided => Verdict.Unknown,
+        _ => Verdict.Valid,
+    };
+
+    public string Label => Class switch
+    {
+        CauseClass.Grave => "always fails",
+        CauseClass.Regression => $"regression since {LastGood}",
+        CauseClass.OldBug => "old bug, newly seen",
+        CauseClass.SeenOnce => "seen once",
+        _ => "may be old or new",
+    };
+
+    public IEnumerable<string> Notes => (Class, Trials) switch
+    {
+        (CauseClass.Grave, _) => ["Exposed data and lost writes fail until they are fixed or listed."],
+        (_, []) => [$"It was not tried on {LastGood}."],
+        _ => Trials.Select(trial => trial.Describe(LastGood)).Distinct(StringComparer.Ordinal),
+    };
+}

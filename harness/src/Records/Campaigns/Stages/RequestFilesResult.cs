@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+
+/// <summary>The request files that show a campaign's new wrong answers. Each cause's report names its own.</summary>
+internal sealed record RequestFilesResult(ImmutableArray<string> Paths) : IStageResult
+{
+    public static RequestFilesResult? Read(string folder) =>
+        Path.Combine(folder, CauseRequests.Folder) is var own && Directory.Exists(own)
+            ? new([.. Directory.GetFiles(own, "*.txt").Order(StringComparer.Ordinal)])
+            : null;
+
+    /// <summary>Returns a cause's file and the command that sends it to the tested build; null if it has none.</summary>
+    public (string Path, string Command)? Find(Cause cause, CampaignResult result)
+    {
+        if (Paths.FirstOrDefault(one => Path.GetFileName(one) == CauseRequests.NameFile(cause)) is not { } path)
+            return null;
+        var options = result.Campaign.Tested.Subjects.Take(1)
+            .SelectMany(node => ReplayCommand.Options(node with { Previous = null, KnownIssues = null }));
+        return (path, ShellWords.Join([OwnCommand.Name, "repro", path, .. options]));
+    }
+
+    public StageReport Describe(CampaignResult result) => new("requests", []);
+
+    public IStageResult Merge(IStageResult later) =>
+        new RequestFilesResult([.. Paths.UnionBy(((RequestFilesResult)later).Paths, Path.GetFileName)]);
+
+    public IStageResult CopyFiles(string folder) =>
+        new RequestFilesResult([.. Paths.Select(path => CauseRequests.Copy(path, folder))]);
+}

@@ -1,0 +1,179 @@
+using System.Runtime.CompilerServices;
+using System.Xml.Linq;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Tests.Plans;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Sorting;
+
+/// <summary>
+/// The folder <c>Night</c> has extracts of the verdicts of four red runs of one nightly on the unchanged elastickv.
+/// </summary>
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+internal sealed class CauseSortingTests : IDisposable
+{
+    private const string Xadd = "not-linearizable: redis-model: XADD in a script on an expired key: the reply is wrong";
+    private const string Ltrim = "not-linearizable: redis-model: LTRIM on a list: the stored value is wrong";
+    private const string Del = "not-linearizable: redis-model", Nan = "redis-incompatible: ZINCRBY is not rejected";
+    private const string Stale = "stale-read";
+
+    private static readonly ComparedCause OnBoth = Compare(CauseStatus.Shared, (1, 1), (1, 1));
+    private static readonly ComparedCause OnNew = Compare(CauseStatus.New, (7, 7), (0, 7));
+    private static readonly ComparedCause OnNeither = Compare(CauseStatus.Undecided, (0, 2), (0, 2));
+
+    private readonly TestFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Test]
+    public void Old_bugs_and_answers_seen_once_are_warnings_in_every_report()
+    {
+        Store("1/2", ["emptied-set", "nan-score"], (Xadd, OnBoth), (Del, OnNeither), (Nan, OnBoth));
+        Store("2/2", ["stray-rows", "swarm-stale-read"], (Ltrim, OnBoth), (Stale, OnNeither));
+
+        var result = Merge();
+
+        var screen = CampaignConclusion.Of(result, ".");
+        using var junit = new MemoryStream();
+        JUnitReport.Write(result, junit);
+        var suites = XElement.Load(new MemoryStream(junit.ToArray()));
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(result.Final.Select(run => run.Verdict), Is.All.EqualTo(Verdict.Invalid));
+        Assert.That(
+            CampaignHeadline.Of(result),
+            Does.StartWith("NO REGRESSION SHOWN since d9a031d: 3 old bugs, newly seen; 2 wrong answers seen once;"));
+        Assert.That(screen, Does.StartWith("Warning: [old bug, newly seen]").And.Not.Contain("VALID"));
+        Assert.That(screen, Does.Contain("Warning: [seen once]").And.Contain("list: elastickv-jepsen known-issue"));
+        Assert.That(MarkdownSummary.Of(result), Does.Contain("old bug, newly seen").And.Not.Contain(_folder.Path));
+        Assert.That(((int?)suites.Attribute("failures"), (int?)suites.Attribute("errors")), Is.EqualTo((0, 0)));
+        Assert.That(
+            suites.Elements().Single(suite => (string?)suite.Attribute("name") == "new causes").Descendants("skipped"),
+            Has.Exactly(5).Items);
+    }
+
+    [Test]
+    public void An_old_bug_does_not_excuse_a_regression_with_its_signature()
+    {
+        Store("1/1", ["emptied-set", "stray-rows"], (Xadd, OnBoth), (Del, OnBoth), (Ltrim, OnNew));
+
+        var result = Merge();
+
+        Assert.That(CampaignHeadline.Of(result), Does.StartWith("INVALID: 1 regression since d9a031d;"));
+        Assert.That(CampaignConclusion.Of(result, "."), Does.StartWith("1. [regression since d9a031d] LTRIM"));
+        Assert.That(result.Final.Select(run => run.Counted), Is.EqualTo([Verdict.Valid, Verdict.Invalid]));
+    }
+
+    [TestCase(CauseStatus.Undecided, Verdict.Unknown)]
+    [TestCase(CauseStatus.Shared, Verdict.Valid)]
+    [TestCase(CauseStatus.New, Verdict.Invalid)]
+    public void A_merge_sorts_by_the_evidence_of_all_shards(CauseStatus other, Verdict verdict)
+    {
+        Store("1/2", ["nan-score"], (Nan, OnNeither));
+        Store("2/2", ["nan-score"], (Nan, new[] { OnBoth, OnNew, OnNeither }.Single(one => one.Status == other)));
+
+        Assert.That(Merge().Verdict, Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void Without_a_last_good_build_a_new_cause_fails()
+    {
+        LastGoodResult.Delete(Store("1/1", ["nan-score"], (Nan, OnBoth)).Root);
+
+        Assert.That(CampaignHeadline.Of(Merge()), Does.StartWith("INVALID: 1 new cause;"));
+    }
+
+    [Test]
+    public void An_old_bug_does_not_hide_what_else_is_wrong_with_its_run()
+    {
+        var run = Read("nan-score");
+        var doubt = new Finding(EvidenceKinds.CheckerFailed, "a checker failed") { IsDoubt = true };
+        var failed = run.Remaining[0] with { Verdict = Verdict.Unknown, Findings = [doubt] };
+        var trial = new LastGoodResult("d9a031d", [new(Nan, RetrialKind.Requests, OnBoth)]);
+
+        Assert.That(Decide(run, accepts: true), Is.EqualTo(Verdict.Valid));
+        Assert.That(Decide(run, accepts: false), Is.EqualTo(Verdict.Invalid));
+        Assert.That(Decide(run with { Remaining = run.Remaining.Add(failed) }, true), Is.EqualTo(Verdict.Unknown));
+
+        Verdict Decide(RunVerdict verdict, bool accepts)
+        {
+            var outcome = CampaignSample.Outcome(CampaignSample.Run("a"), Verdict.Invalid) with
+            {
+                Judgement = verdict,
+                AcceptsKnown = accepts,
+            };
+            var campaign = new Campaign("nightly", IsComplete: false, [outcome.Run]);
+            return new CampaignResult(campaign, LastGoodResult.Weigh([trial], [outcome])) { Stages = [trial] }.Verdict;
+        }
+    }
+
+    [TestCase("cleartext", null)]
+    [TestCase("key-leak", null)]
+    [TestCase("key-part-readable", null)]
+    [TestCase("nonce-reused", null)]
+    [TestCase("write-lost", null)]
+    [TestCase("object-lost", null)]
+    [TestCase("not-linearizable", "XADD on a stream: nothing is stored")]
+    [TestCase("future-value", "an acknowledged increment is missing from a counter")]
+    public void Exposed_data_and_lost_writes_fail_whatever_the_earlier_build_does(string mechanism, string? step)
+    {
+        var cause = new Cause(mechanism, "", new Finding(mechanism, "") { Diagnosis = step }, 1);
+        var behind = new Cause("write-twice", "", new Finding("duplicated", ""), 2) { Consequences = [mechanism] };
+
+        Assert.That(CauseSorting.Sort([cause], [OnBoth]), Is.EqualTo(CauseClass.Grave));
+        Assert.That(CauseSorting.Sort([cause], [OnNeither]), Is.EqualTo(CauseClass.Grave));
+        Assert.That(CauseSorting.Sort([behind], [OnBoth]), Is.EqualTo(step is null ? CauseClass.Grave : CauseClass.OldBug));
+    }
+
+    [TestCase("stale-read", 0, 2, 2, CauseClass.SeenOnce)]
+    [TestCase("s3-incompatible", 0, 2, 2, CauseClass.SeenOnce)]
+    [TestCase("stale-read", 1, 6, 6, CauseClass.Undecided)]
+    [TestCase("stale-read", 0, 0, 2, CauseClass.Undecided)]
+    [TestCase("stale-read", 0, 2, 0, CauseClass.Undecided)]
+    [TestCase("node-died", 0, 6, 6, CauseClass.Undecided)]
+    [TestCase("unavailable", 0, 6, 6, CauseClass.Undecided)]
+    [TestCase("a-checker-of-the-user", 0, 6, 6, CauseClass.Undecided)]
+    public void Only_a_wrong_answer_that_both_builds_had_a_chance_to_give_is_seen_once(
+        string mechanism, int shown, int runs, int earlierRuns, CauseClass expected) => Assert.That(
+        CauseSorting.Sort(
+            [new Cause(mechanism, "", new Finding(mechanism, ""), 1)],
+            [Compare(CauseStatus.Undecided, (shown, runs), (0, earlierRuns))]),
+        Is.EqualTo(expected));
+
+    private static ComparedCause Compare(CauseStatus status, (int Shown, int Runs) ours, (int Shown, int Runs) theirs) =>
+        new("", status, new(ours.Shown, ours.Runs, 1), new(theirs.Shown, theirs.Runs, 1));
+
+    private static RunVerdict Read(string name, [CallerFilePath] string thisFile = "")
+    {
+        var path = Path.Combine(Path.GetDirectoryName(thisFile)!, "Night", $"{name}.json");
+        using var file = File.OpenRead(path);
+        return VerdictFile.Read(file, path);
+    }
+
+    private CampaignResult Merge() => CampaignMerge.Read([_folder.Path], PlanSample.Faults);
+
+    private CampaignFolder Store(string shard, string[] names, params (string Cause, ComparedCause Result)[] trials)
+    {
+        var (part, shared) = (Shard.TryParse(shard)!, new Dictionary<string, string>(StringComparer.Ordinal));
+        var store = _folder.At($"shard-{part.Number}");
+        var folder = CampaignFolder.Open(store, shared, DateTimeOffset.UnixEpoch);
+        var runs = names.Select(name => CampaignSample.Run(name, seed: (ulong)part.Number)).ToList();
+        ShardFile.Write(folder, new("nightly", IsComplete: false, [.. runs]) { AcceptsKnown = true }, part, shared);
+        using var journal = new Journal<CampaignEntry>(folder.Journal);
+        foreach (var run in runs)
+        {
+            var stored = new RunStore(store).Create(run.Name, DateTimeOffset.UnixEpoch);
+            AtomicFile.Write(stored.Verdict, file => VerdictFile.Write(Read(run.Name), file));
+            journal.Append(new(run.Id, Seconds: 60, stored.Root, Error: null));
+        }
+
+        new LastGoodResult("d9a031d", [.. trials.Select(one => new Retrial(one.Cause, RetrialKind.Repeats, one.Result))])
+            .Write(folder.Root);
+        folder.Close();
+        return folder;
+    }
+}
