@@ -15,7 +15,7 @@ inputs:
   binary:
     description: The node under test, as the path of a program. The default is the project file's, or the reference node.
   instrument:
-    description: The node under test, as a Go checkout that is built with points. The input against may then be one too.
+    description: The node under test, as a Go checkout that is built with points. An earlier build may then be one too.
   go-build-args:
     description: With instrument, the flags and the package for go build, one on each line
   diff:
@@ -34,6 +34,8 @@ inputs:
     description: The base to compare with, as the same kind of build as the node, or self. Only what it does not show fails.
   against-commit:
     description: The hash of the commit that the base was built from, so that its stored results outlast a rebuild
+  last-good:
+    description: For a nightly, the last build that passed, given like against. It tells regressions from old bugs.
   drop-known:
     description: Known issues to treat as fixed, separated by commas
   upgrade-from:
@@ -128,6 +130,7 @@ runs:
         INPUT_INSTRUMENT: ${{ inputs.instrument }}
         INPUT_GO_BUILD_ARGS: ${{ inputs.go-build-args }}
         INPUT_AGAINST: ${{ inputs.against }}
+        INPUT_LAST_GOOD: ${{ inputs.last-good }}
       run: '"$GITHUB_ACTION_PATH/.github/action/instrument"'
     - id: packages
       name: Choose the programs that the campaign needs
@@ -174,6 +177,7 @@ runs:
         INPUT_ACCEPT_KNOWN: ${{ inputs.accept-known }}
         INPUT_AGAINST: ${{ steps.instrument.outputs.against || inputs.against }}
         INPUT_AGAINST_COMMIT: ${{ inputs.against-commit }}
+        INPUT_LAST_GOOD: ${{ steps.instrument.outputs.last-good || inputs.last-good }}
         INPUT_DROP_KNOWN: ${{ inputs.drop-known }}
         INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
         INPUT_NODE_ARGS: ${{ inputs.node-args }}

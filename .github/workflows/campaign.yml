@@ -58,6 +58,10 @@ on:
         description: The image or binary to compare with, self or none. By default a pull request's base is built from source.
         type: string
         default: ""
+      last-good:
+        description: For a nightly, the last build that passed. With instrument, auto keeps that commit and builds it.
+        type: string
+        default: ""
       drop-known:
         description: Known issues to treat as fixed, separated by commas
         type: string
@@ -222,7 +226,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: ${{ inputs.diff && '0' || '2' }}
+          fetch-depth: ${{ (inputs.diff || inputs.last-good == 'auto') && '0' || '2' }}
           persist-credentials: false
       - name: Check out the suite at this workflow's own commit
         uses: actions/checkout@v7
@@ -272,6 +276,13 @@ jobs:
           path: jepsen-previous
           key: ${{ inputs.name }}-result-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ${{ inputs.name }}-result-
+      - id: last-good
+        if: inputs.instrument && inputs.last-good == 'auto'
+        name: Check out the last commit that passed, to build it with points too
+        env:
+          FOLDER: ${{ inputs.instrument }}
+          PROJECT: ${{ inputs.project }}
+        run: .elastickv-jepsen/.github/action/last-good find
       - name: Run the shard
         uses: ./.elastickv-jepsen
         with:
@@ -287,7 +298,10 @@ jobs:
           known-issues: ${{ inputs.known-issues }}
           accept-known: ${{ inputs.accept-known }}
           against: ${{ inputs.against || needs.prepare.outputs.base || steps.base.outputs.folder }}
-          against-commit: ${{ steps.base.outputs.commit || inputs.instrument && inputs.against == 'self' && github.sha || '' }}
+          against-commit: >-
+            ${{ steps.base.outputs.commit || steps.last-good.outputs.commit
+            || inputs.instrument && inputs.against == 'self' && github.sha || '' }}
+          last-good: ${{ steps.last-good.outputs.build || inputs.last-good != 'auto' && inputs.last-good || '' }}
           baseline: ${{ inputs.baseline || steps.previous.outputs.cache-matched-key && 'jepsen-previous' || '' }}
           drop-known: ${{ inputs.drop-known }}
           upgrade-from: ${{ inputs.upgrade-from }}
@@ -353,6 +367,11 @@ jobs:
           merge: ${{ inputs.name }}-shard-*
           baseline: ${{ inputs.baseline || steps.previous.outputs.cache-matched-key && 'jepsen-previous' || '' }}
           artifact: ${{ inputs.name }}-verdict
+      - if: ${{ !cancelled() && inputs.last-good == 'auto' && hashFiles('jepsen-merged/verdict.json') }}
+        name: Keep the last commit that passed
+        env:
+          OUTCOME: ${{ steps.merge.outcome }}
+        run: .elastickv-jepsen/.github/action/last-good keep
       - id: keep
         if: ${{ !cancelled() && hashFiles('jepsen-merged/verdict.json') }}
         name: Keep this result as the next baseline

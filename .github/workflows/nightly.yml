@@ -50,6 +50,10 @@ on:
         description: The image or binary to compare with, or none. By default a pull request's base is built from source.
         type: string
         default: ""
+      last-good:
+        description: The last build that passed. With instrument, auto keeps that commit and builds it.
+        type: string
+        default: ""
       drop-known:
         description: Known issues to treat as fixed, separated by commas
         type: string
@@ -196,6 +200,7 @@ jobs:
       known-issues: ${{ inputs.known-issues }}
       accept-known: ${{ inputs.accept-known }}
       against: ${{ inputs.against }}
+      last-good: ${{ inputs.last-good }}
       drop-known: ${{ inputs.drop-known }}
       upgrade-from: ${{ inputs.upgrade-from }}
       node-args: ${{ inputs.node-args }}

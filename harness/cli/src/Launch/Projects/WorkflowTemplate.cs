@@ -50,6 +50,8 @@ internal static class WorkflowTemplate
             {Call(suite, "nightly", revision)}
               shards: 1
               budget: 30m
+              # A bug that the last commit that passed has too is only a warning.
+              last-good: auto
             """),
         new("gate", "about 55 when you start it", Triggers: null, (suite, revision) => $"""
             if: inputs.campaign == 'gate'
