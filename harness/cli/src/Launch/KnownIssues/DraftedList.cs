@@ -37,7 +37,9 @@ internal sealed class DraftedList
 
     public void Add(StoredRun run, RunVerdict verdict, bool errorsAreBugs = false)
     {
-        foreach (var cause in NewCauses.OfRun(verdict).Causes)
+        // What listed bugs explain counts towards a draft's limit only if the draft has to be widened.
+        verdict = NewCauses.OfRun(verdict);
+        foreach (var cause in verdict.Causes)
         {
             if (!errorsAreBugs && LawfulEntry.Suggest(cause) is { } lawful)
             {
