@@ -52,7 +52,7 @@ internal sealed class GuardTableTests
         Assert.That(halts, Has.Count.GreaterThan(40));
         Assert.That(
             halts.Where(one => LifeBugs.Find([issue], one.step.Life, $"stops: {one.step.Outcome.Exit}") is not null
-                == RecordedGuards.Matches(one.text, "torn|n2 short|n1 twin|call add who=twin|start rotating|raft epoch=9"))
+                == RecordedGuards.Matches(one.text, "torn|n2 short|n1 twin|add who=twin|start rotating|raft epoch=9"))
                 .Select(one => $"{one.step.Life}: {one.step.Outcome.Exit}"),
             Is.Empty);
     }

@@ -338,6 +338,8 @@ internal sealed class LifeComparisonTests
     {
         var stuck = When(life => life.Step.Name == "wait", LifeOutcome.Stuck, "n2 does not register");
 
-        Assert.That((await CompareAsync(Correct, stuck)).ListDetails(), Has.One.EndsWith("n2 does not register"));
+        Assert.That(
+            (await CompareAsync(Correct, stuck)).ListDetails(),
+            Has.One.EndsWith("does not serve: n2 does not register").And.One.EndsWith("out: n2 does not register"));
     }
 }

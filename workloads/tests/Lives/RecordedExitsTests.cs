@@ -16,7 +16,7 @@ internal sealed class RecordedExitsTests
     private const string Replayed = "stops: sidecar local_epoch <= registry last_seen_local_epoch after raft replay";
     private const string NotAhead = "stops: local_epoch is not ahead of registry last_seen for dek_id node";
 
-    /// <summary>The refusals that are right although a bug has the same message, each with the damage refused.</summary>
+    /// <summary>The refusals that are right although a bug has their message, and the damage they refuse.</summary>
     private static readonly (string Message, string Damage)[] Guards =
     [
         ("before startup bump|is not ahead of registry", "old sidecar|delete (store.)?log, restart|registry [a-z]+ n1"),

@@ -38,6 +38,6 @@ internal sealed class StageExplanationsTests
 
         var run = await CommandLineRun.OfAsync("shrink", folder.Path);
 
-        run.IsBadInput($"life is already the shortest. Replay it with elastickv-jepsen repro {folder.Path}/twins-repro");
+        run.IsBadInput($"life is already the shortest. Replay it with elastickv-jepsen repro {folder.Path}/twins-");
     }
 }

@@ -64,7 +64,7 @@ internal sealed class VariantSearchTests
     {
         await using var runner = new FakeRunner(lives, LifeOutcome.Status, LifeOutcome.Exits + exit);
 
-        var file = (await SearchAsync("U-129", runner))?.ToDifference("", "").Reproduction;
+        var file = (await SearchAsync("U-129", runner))?.ToDifference("").Reproduction;
 
         Assert.That(runner.Hits, Is.Positive);
         Assert.That(file is null ? null : RequestFile.Parse(file, "f").Rows[^1].Expected, Is.EqualTo(expected));

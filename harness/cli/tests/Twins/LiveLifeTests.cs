@@ -115,9 +115,8 @@ internal sealed class LiveLifeTests
         Assert.That(
             log.Split('\n').Where(line => line.StartsWith("====", StringComparison.Ordinal)
                     || line.Contains("serves Raft and gRPC", StringComparison.Ordinal))
-                .Select(line => line[0] == '=' ? line["==== step ".Length..] : "started"),
-            Is.EqualTo(
-                ["0: lone", "started", "1: bootstrap", "2: enable-storage", "3: write", "4: delete sidecar", "started"]));
+                .Select(line => line[0] == '=' ? line["==== step ".Length..] : "up"),
+            Is.EqualTo(["0: lone", "up", "1: bootstrap", "2: enable-storage", "3: write", "4: delete sidecar", "up"]));
     }
 
     [Test]

@@ -43,7 +43,7 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
     {
         var fails = report.Fails(difference);
         var text = difference.Returns is { } id ? $"{id} is back: {difference.Cause}" : difference.Cause;
-        string[] options = node is null ? [] : [.. ReplayCommand.Options(node with { Previous = null })];
+        string[] options = node is null ? [] : [.. ReplayCommand.ReproOptions(node)];
         var label = fails && difference.Returns is not null ? "failed" : report.Label(difference);
         return new(label, text, fails ? Tone.Bad : Tone.Warning)
         {

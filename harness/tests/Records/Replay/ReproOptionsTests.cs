@@ -14,7 +14,8 @@ internal sealed class ReproOptionsTests
         AcceptsKnown = true,
         OfProject =
         [
-            "--node-binary=/repo/node", "--known-issues=elastickv", "--known-issues=/repo/own.json", "--drop-known=U-04",
+            "--node-binary=/repo/node", "--known-issues=elastickv", "--known-issues=/repo/own.json",
+            "--drop-known=U-04",
         ],
     };
 

@@ -81,7 +81,7 @@ internal static class ChangeText
         };
         return change switch
         {
-            { IsViolation: true } => LifeViolations.Describe(change.Now),
+            { IsViolation: true } => change.Trial.Candidate.Describe(change.Now),
             { Direction: Direction.Broken } => "a row that was changed on the disk is served or hidden",
             { Direction: Direction.New } => $"the base lacks {change.Item}",
             { Direction: Direction.Reworded } or { Direction: Direction.Changed, Forks: false } =>

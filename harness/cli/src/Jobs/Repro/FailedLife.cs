@@ -43,8 +43,12 @@ internal sealed record FailedLife(IReadOnlyList<(Life Life, LifeOutcome Outcome)
     };
 
     /// <summary>Describes the failure as a comparison does, so that the same reports can show it.</summary>
-    public TwinDifference ToDifference(string reason, string evidenceFolder) => new(
-        $"lives: {reason}", [.. Life.Describe()], LifeOutcome.Violations, "", $"{Outcome}")
+    public TwinDifference ToDifference(string evidenceFolder) => new(
+        $"lives: {(Violation is null ? "a step has another outcome than its file expects" : Describe())}",
+        [.. Life.Describe()],
+        LifeOutcome.Violations,
+        "",
+        $"{Outcome}")
     {
         IsOfLife = true,
         Life = Violation is null ? null : $"{Life}",

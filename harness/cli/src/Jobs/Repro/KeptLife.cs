@@ -18,7 +18,7 @@ internal static class KeptLife
             return result;
         try
         {
-            return result with { Details = [.. result.Details, .. Write(failed, result.Reason, node, new(store))] };
+            return result with { Details = [.. result.Details, .. Write(failed, node, new(store))] };
         }
         catch (Exception failure) when (failure is StoreException or IOException or UnauthorizedAccessException)
         {
@@ -26,7 +26,7 @@ internal static class KeptLife
         }
     }
 
-    private static string[] Write(FailedLife failed, string reason, RunSubject node, RunStore store)
+    private static string[] Write(FailedLife failed, RunSubject node, RunStore store)
     {
         var folder = store.Create("repro", TimeProvider.System.GetUtcNow());
         foreach (var file in failed.Outcome.Files.Where(file => file is { LinkTarget: null, IsPipe: false }))
@@ -39,7 +39,7 @@ internal static class KeptLife
 
         var report = new TwinReport("base", Provenance.Name(node), Seed: 0)
         {
-            Differences = [failed.ToDifference(reason, NodesFolder)],
+            Differences = [failed.ToDifference(NodesFolder)],
         }.WriteReproductions(folder.Root);
         report.Write(folder.Root);
         var item = new TwinItems(report, node).List()[0];

@@ -39,7 +39,7 @@ internal static class LifeRowText
         var kinds = found.Select(one => one.Key).OrderBy(LifeViolations.Rank).ToList();
         var forbidden = (expected[LifeOutcome.Violations] as JsonObject)?.Select(one => one.Key) ?? [];
         var failed = FailedLife.AtFirstViolation(steps);
-        var earlier = failed.Steps.Count < steps.Count ? $", since step {failed.Life.Depth}" : "";
+        var earlier = failed.Steps.Count < steps.Count ? $" (first seen at step {failed.Life.Depth})" : "";
         return new(Verdict.Invalid, failed.Describe() + earlier)
         {
             Life = failed,
