@@ -29,7 +29,7 @@ internal static class ReplyChange
         if (suspect.Writer is { } writer && writer != sent.Operation && direction is not Direction.Reworded)
             direction = Direction.Changed;
         var subject = direction == Direction.Reworded ? ""
-            : $"{protocol} {suspect.Writer ?? sent.Operation}{(isRejected ? " (rejected)" : "")}";
+            : $"{protocol} {suspect.Writer ?? sent.Operation}{(isRejected ? TwinDifference.Rejected : "")}";
         IEnumerable<string> items = direction switch
         {
             Direction.Reworded => [suspect.Words],

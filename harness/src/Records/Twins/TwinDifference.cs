@@ -12,6 +12,9 @@ namespace Elastickv.Jepsen.Harness.Records.Twins;
 internal sealed record TwinDifference(
     string Cause, ImmutableArray<string> Requests, string Operation, string Baseline, string Candidate)
 {
+    /// <summary>Ends the subject of a reply that a model rejects.</summary>
+    public const string Rejected = " (rejected)";
+
     private const int MaxShown = 600, Context = 100, MaxInLine = 80, LineContext = 30;
 
     /// <summary>Why it fails unapproved even if other changes are allowed; null if it does not.</summary>
@@ -31,7 +34,8 @@ internal sealed record TwinDifference(
 
     /// <summary>Whether no checker objects to it, so that only a person can decide.</summary>
     [JsonIgnore]
-    public bool IsForReview => Direction is not null && Approval is not null && (IsOfLife || Wrong is null);
+    public bool IsForReview => Direction is not null && Approval is not null
+        && (IsOfLife || (Wrong is null && Subject?.EndsWith(Rejected, StringComparison.Ordinal) != true));
 
     [JsonIgnore]
     public ApprovalLine? Line => ApprovalLine.Parse(Approval);
