@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Trends;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -23,11 +24,17 @@ internal static class TrendsCommand
             "trends",
             "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency "
                 + "of each phase by commit.") { archive, store, last };
-        command.SetAction((parsed, stop) => PrintAsync(archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)), parsed.GetValue(last), parsed.InvocationConfiguration.Output, stop));
+        command.SetAction((parsed, stop) => PrintAsync(
+            archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)),
+            parsed.GetRequiredValue(store),
+            parsed.GetValue(last),
+            parsed.InvocationConfiguration.Output,
+            stop));
         return command;
     }
 
-    private static async Task<int> PrintAsync(IArchive archive, int last, TextWriter output, CancellationToken stop)
+    private static async Task<int> PrintAsync(
+        IArchive archive, string store, int last, TextWriter output, CancellationToken stop)
     {
         if (last < 1)
             throw new BadInputException($"--last {last} is out of range: give 1 or more.");
@@ -39,6 +46,8 @@ internal static class TrendsCommand
         var costs = archive is SqlArchive sql ? await CostTable.ReadAsync(sql, Math.Min(last, MaxCosts), stop) : [];
         foreach (var line in CostText.FormatTrend(costs))
             await output.WriteLineAsync(line);
+        if (UnarchivedRuns.Describe(store, runs, last) is { } missing)
+            await output.WriteLineAsync(missing);
         return ExitCode.Valid;
     }
 }

@@ -10,5 +10,8 @@ internal sealed record CardCause(string Mechanism, string What, ImmutableArray<s
 {
     public string? Signature { get; init; }
 
+    /// <summary>The cause's known issue, or else its signature and wrong step.</summary>
+    public string? Identity { get; init; }
+
     public string? KnownIssue { get; init; }
 }

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -94,14 +95,22 @@ internal sealed class RunCards(RunStore store)
         }
     }
 
-    private static CardCause Cause(JsonElement cause) => new(
-        Text(Member(cause, "mechanism")) ?? "", Text(Member(cause, "what")) ?? "", [.. Items(Member(cause, "nodes")).Select(node => Text(node) ?? "")])
+    private static CardCause Cause(JsonElement cause)
     {
-        Signature = Text(Member(cause, "signature")),
-        KnownIssue = Text(Member(cause, "known")) is { } known && Items(Member(cause, "not-accepted")).Length == 0
-            ? IssueReference.Parse(known).Id
-            : null,
-    };
+        var issue = Text(Member(cause, "known")) is { } known ? IssueReference.Parse(known).Id : null;
+        var outline = new CauseOutline(Text(Member(cause, "mechanism")) ?? "", Text(Member(cause, "what")) ?? "", 0)
+        {
+            Signature = Text(Member(cause, "signature")),
+            Issue = issue ?? Text(Member(Items(Member(cause, "unfixed")).FirstOrDefault(), "id")),
+            Step = Text(Member(Member(cause, "first"), "diagnosis")),
+        };
+        return new(outline.Mechanism, outline.What, [.. Items(Member(cause, "nodes")).Select(node => Text(node) ?? "")])
+        {
+            Signature = outline.Signature,
+            Identity = outline.Identity.Key,
+            KnownIssue = Items(Member(cause, "not-accepted")).Length == 0 ? issue : null,
+        };
+    }
 
     private static JsonElement Member(JsonElement element, string name) => element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out var member) ? member : default;
 

@@ -37,9 +37,13 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         application.MapGet("/runs/{**path}", Send);
     }
 
-    private IResult Send(string? path) => _files.Find(path ?? "") is FileInfo file
-        ? Results.File(file.FullName, FileKind.Of(path!), enableRangeProcessing: true)
-        : Results.NotFound();
+    private IResult Send(string? path) => _files.Find(path ?? "") switch
+    {
+        FileInfo page when CampaignLinks.IsPage(path!) =>
+            Results.Text(CampaignLinks.RemoveDead(File.ReadAllText(page.FullName), path!, _files), FileKind.Of(path!)),
+        FileInfo file => Results.File(file.FullName, FileKind.Of(path!), enableRangeProcessing: true),
+        _ => Results.NotFound(),
+    };
 
     /// <summary>
     /// Returns the archive's trends. Errors are returned as a message for the page, which works without an archive.
@@ -51,7 +55,8 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
             return nothing;
         try
         {
-            var trends = await TrendPage.ReadAsync(archive ?? new SqliteArchive(_store.Archive), cancellationToken);
+            var trends = await TrendPage.ReadAsync(
+                archive ?? new SqliteArchive(_store.Archive), folder, cancellationToken);
             return trends.Runs.IsEmpty ? nothing : Results.Json(trends);
         }
         catch (ArchiveException e)

@@ -16,7 +16,10 @@ internal sealed record TrendPage(
 {
     private const int MostRuns = 1_000;
 
-    internal static async Task<TrendPage> ReadAsync(IArchive archive, CancellationToken cancellationToken)
+    /// <summary>A note about the store's runs that the archive lacks; null if it has all.</summary>
+    public string? Missing { get; init; }
+
+    internal static async Task<TrendPage> ReadAsync(IArchive archive, string store, CancellationToken cancellationToken)
     {
         var runs = await archive.ReadRunsAsync(MostRuns, cancellationToken);
         return new TrendPage(
@@ -31,13 +34,17 @@ internal sealed record TrendPage(
                    select new Cause(cause.Mechanism, cause.What, cause.Runs, cause.Since)
                    {
                        Signature = cause.Signature,
+                       Identity = found.Identity,
                        Status = cause.Status,
                        KnownIssueLink = cause.KnownIssueLink,
                        ShownBy = [.. found.Runs],
                    },
             ],
             [.. KindTrend.Of(runs)],
-            [.. SpeedTrend.Of(await archive.ReadSpeedsAsync(MostRuns, cancellationToken))]);
+            [.. SpeedTrend.Of(await archive.ReadSpeedsAsync(MostRuns, cancellationToken))])
+        {
+            Missing = UnarchivedRuns.Describe(store, runs, MostRuns),
+        };
     }
 
     /// <summary>One run's marker in a trend chart.</summary>
@@ -55,6 +62,9 @@ internal sealed record TrendPage(
     public sealed record Cause(string Mechanism, string What, int Runs, int Since)
     {
         public string? Signature { get; init; }
+
+        /// <inheritdoc cref="CardCause.Identity"/>
+        public string? Identity { get; init; }
 
         /// <inheritdoc cref="CauseTrend.Status"/>
         public string? Status { get; init; }

@@ -43,8 +43,8 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
     /// <summary>Returns one trend per identity: new causes first, then by most recent occurrence.</summary>
     public static IEnumerable<CauseTrend> Of(IReadOnlyList<RunOutline> runs) => Find(runs).Select(found => found.Trend);
 
-    /// <summary>Returns each cause's trend with the indexes of the runs in which it occurred.</summary>
-    internal static IEnumerable<(CauseTrend Trend, List<int> Runs)> Find(IReadOnlyList<RunOutline> runs)
+    /// <summary>Returns each cause's trend with its identity and the indexes of the runs that showed it.</summary>
+    internal static IEnumerable<(CauseTrend Trend, string Identity, List<int> Runs)> Find(IReadOnlyList<RunOutline> runs)
     {
         // A cause that was archived without a signature continues in a later one with the same title.
         var signed = runs.SelectMany(run => run.Causes).Where(cause => cause.Signature is not null)
@@ -59,7 +59,7 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
             let trend = Create(runs, [.. shown])
             orderby !shown.Key.IsProven, trend.KnownIssue is not null, trend.Uncovered == 0,
                 shown.Last().Index descending
-            select (trend, shown.Select(entry => entry.Index).Distinct().ToList());
+            select (trend, shown.Key.Name, shown.Select(entry => entry.Index).Distinct().ToList());
     }
 
     private static CauseTrend Create(IReadOnlyList<RunOutline> runs, List<(int Index, CauseOutline Cause)> shown)

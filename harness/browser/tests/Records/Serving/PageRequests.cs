@@ -1,3 +1,5 @@
+using Microsoft.Playwright;
+
 namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 
 /// <summary>Lets a test wait for a page's requests, however long they take.</summary>
@@ -24,4 +26,8 @@ internal static class PageRequests
           };
         }
         """;
+
+    /// <summary>Chromium aborts its own requests whenever a network interface changes, as when a container starts.</summary>
+    public static async Task FetchOutsideBrowserAsync(IRoute route) =>
+        await route.FulfillAsync(new RouteFulfillOptions { Response = await route.FetchAsync(new() { Timeout = 0 }) });
 }

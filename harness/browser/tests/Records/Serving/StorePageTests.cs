@@ -43,7 +43,7 @@ internal sealed class StorePageTests : IDisposable
     {
         _troubles.Clear();
         _page = await _chromium!.OpenAsync(_troubles);
-        await _page.Context.RouteAsync($"{_server!.Address}**", FetchOutsideBrowserAsync);
+        await _page.Context.RouteAsync($"{_server!.Address}**", PageRequests.FetchOutsideBrowserAsync);
         await _page.GotoAsync(_server.Address.ToString());
         await _page.WaitForFunctionAsync("() => globalThis.store");
         await _page.RouteAsync("**/{api,runs}/**", AnswerLateAsync);
@@ -56,10 +56,6 @@ internal sealed class StorePageTests : IDisposable
         await Task.Delay(TimeSpan.FromMilliseconds(200));
         await route.FallbackAsync();
     }
-
-    /// <summary>Chromium aborts its own requests whenever a network interface changes, as when a container starts.</summary>
-    private static async Task FetchOutsideBrowserAsync(IRoute route) =>
-        await route.FulfillAsync(new RouteFulfillOptions { Response = await route.FetchAsync(new() { Timeout = 0 }) });
 
     [TearDown]
     public async Task CloseAsync()
@@ -77,7 +73,7 @@ internal sealed class StorePageTests : IDisposable
         Assert.That(await RowsAsync(), Is.Zero);
         await _page.FillAsync("#text", "cleartext stale-read");
         var found = await RowsAsync();
-        await _page.ClickAsync("[data-verdict=invalid]");
+        await _page.ClickAsync("[data-verdict=unknown]");
 
         Assert.That(found, Is.EqualTo(Enumerable.Range(0, Runs).Count(number => number % 3 == 2)));
         Assert.That(await RowsAsync(), Is.Zero);

@@ -12,6 +12,9 @@ internal sealed class CallColumns
     private const int MostErrors = 10_000;
     private const int LongestText = 200;
 
+    /// <summary>The most characters of a value that a finding cites.</summary>
+    private const int LongestProof = 20_000;
+
     private readonly uint[] _invokedAfter, _lasted, _process, _key, _function, _outcome, _node, _value, _error, _invocation, _completion;
 
     public CallColumns(ReportedCalls calls, History history)
@@ -30,7 +33,8 @@ internal sealed class CallColumns
             _function[place] = Functions.NumberOf(call.Function);
             _outcome[place] = (uint)call.Outcome;
             _node[place] = Nodes.NumberOf(call.Node);
-            _value[place] = Values.NumberOf(call.Value.IsNil ? null : call.Value.ToString());
+            _value[place] = Values.NumberOf(
+                call.Value.IsNil ? null : call.Value.ToString(), calls.IsNamed(call) ? LongestProof : null);
             _error[place] = Errors.NumberOf(ErrorOf(history, call));
             _invocation[place] = ClampToUInt32(call.InvokeIndex - index);
             _completion[place] = call.CompleteIndex < 0 ? 0 : ClampToUInt32(call.CompleteIndex - call.InvokeIndex);

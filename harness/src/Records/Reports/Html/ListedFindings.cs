@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -40,10 +41,31 @@ internal sealed class ListedFindings
     public int IndexOf(Finding finding) => All.FindIndex(listed => Identify(listed.Finding) == Identify(finding));
 
     /// <summary>
+    /// Returns the ids of the known issues that can account for a finding; none if it is new. A verdict keeps only the
+    /// first finding of each issue, so the others are matched by what their cause has in common with them.
+    /// </summary>
+    public List<string> FindIssues(string checker, Finding finding)
+    {
+        if (!IsKnown(checker, finding))
+            return [];
+        var signature = Signatures.Of(MechanismCatalogue.Of(finding.Kind), finding);
+        Predicate<Cause>[] signs =
+        [
+            cause => Identify(cause.First) == Identify(finding),
+            cause => cause.Parts.Any(part => part.Checker == checker),
+            cause => finding.Key is { } key && cause.Keys.Contains(key),
+            cause => cause.Parts.Any(part => part.Signature == signature),
+        ];
+        var likeliest = signs.Aggregate(
+            _outcome.KnownCauses.ToList(), (left, sign) => left.FindAll(sign) is [_, ..] fitting ? fitting : left);
+        return [.. likeliest.Select(cause => CauseIdentity.Of(cause).Key).Distinct(StringComparer.Ordinal)];
+    }
+
+    /// <summary>
     /// Checks whether known issues explain a finding. In a run with new failure causes, returns false if the same file
     /// or key has an unexplained finding of the same kind.
     /// </summary>
-    public bool IsKnown(string checker, Finding finding) => !finding.IsDoubt && !_outcome.KnownCauses.IsEmpty
+    private bool IsKnown(string checker, Finding finding) => !finding.IsDoubt && !_outcome.KnownCauses.IsEmpty
         && _outcome.NewCauses.All(cause => Identify(cause.First) != Identify(finding)
             && !_remaining.Contains((checker, finding.Kind, finding.File ?? finding.Key)));
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
@@ -14,8 +15,8 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 internal sealed record PageCause(
     string What, string? Expected, double? At, string? After, int Violations, int First, string Message)
 {
-    /// <summary>The cause's signature, or its failure mode in old verdicts.</summary>
-    public string? Signature { get; init; }
+    /// <inheritdoc cref="CauseIdentity.Key"/>
+    public string? Identity { get; init; }
 
     public IssueReference? Issue { get; init; }
 
@@ -36,7 +37,7 @@ internal sealed record PageCause(
         findings.IndexOf(cause.First),
         cause.Proof ?? cause.First.Message)
     {
-        Signature = cause.Signature ?? cause.Mechanism,
+        Identity = CauseIdentity.Of(cause).Key,
         Issue = cause.Known is { } known ? IssueReference.Parse(known, issues) : null,
         Explained = cause.Explained,
         NotAccepted = cause.NotAccepted,

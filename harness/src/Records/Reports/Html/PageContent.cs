@@ -125,7 +125,7 @@ internal sealed record PageContent
                 let proof = StaleReadProof.Find(run.History, listed.Finding)
                 select PageFinding.Of(listed.Checker, listed.Finding, calls, places) with
                 {
-                    Known = findings.IsKnown(listed.Checker, listed.Finding),
+                    Issues = findings.FindIssues(listed.Checker, listed.Finding),
                     Proof = proof?.ToString(),
                     Node = proof?.Read.Node ?? listed.Finding.Node,
                 },

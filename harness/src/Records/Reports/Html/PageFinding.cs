@@ -20,7 +20,10 @@ internal sealed record PageFinding
     public required bool Doubt { get; init; }
 
     /// <summary>Whether known issues account for the finding.</summary>
-    public bool Known { get; init; }
+    public bool Known => Issues.Count > 0;
+
+    /// <summary>The id of that issue, or of each that has such findings.</summary>
+    public IReadOnlyList<string> Issues { get; init; } = [];
 
     public string? Key { get; init; }
 
@@ -38,22 +41,30 @@ internal sealed record PageFinding
     /// <summary>The indexes, in the report's operation list, of the supporting operations.</summary>
     public required IReadOnlyList<int> Calls { get; init; }
 
+    /// <summary>For each of the <see cref="Calls"/> that is long, the part that is shown first.</summary>
+    public IReadOnlyList<string?> Quotes { get; init; } = [];
+
     /// <summary>The bytes around the finding's disk offset.</summary>
     public DiskExcerpt? Bytes { get; init; }
 
-    public static PageFinding Of(string checker, Finding finding, ReportedCalls calls, DiskExcerpts places) => new()
+    public static PageFinding Of(string checker, Finding finding, ReportedCalls calls, DiskExcerpts places)
     {
-        Checker = checker,
-        Kind = finding.Kind,
-        Message = finding.Message,
-        Doubt = finding.IsDoubt,
-        Key = finding.Key,
-        Node = finding.Node,
-        Capture = finding.Capture,
-        File = finding.File,
-        Offset = finding.Offset,
-        At = finding.Time is { } time ? PageContent.Seconds(time) : null,
-        Calls = [.. finding.Operations.Select(calls.PlaceOf).OfType<int>().Distinct()],
-        Bytes = places.Around(finding),
-    };
+        List<int> cited = [.. finding.Operations.Select(calls.PlaceOf).OfType<int>().Distinct()];
+        return new()
+        {
+            Checker = checker,
+            Kind = finding.Kind,
+            Message = finding.Message,
+            Doubt = finding.IsDoubt,
+            Key = finding.Key,
+            Node = finding.Node,
+            Capture = finding.Capture,
+            File = finding.File,
+            Offset = finding.Offset,
+            At = finding.Time is { } time ? PageContent.Seconds(time) : null,
+            Calls = cited,
+            Quotes = cited.ConvertAll(place => OperationQuote.Find(calls[place].Value, finding.Message)),
+            Bytes = places.Around(finding),
+        };
+    }
 }

@@ -23,7 +23,7 @@ internal sealed class ReportedCalls
         for (var row = 0; row < table.Count; row++)
         {
             var call = table[row];
-            var isNamed = _named.ContainsKey(call.InvokeIndex) || _named.ContainsKey(call.CompleteIndex);
+            var isNamed = IsNamed(call);
             if (row >= most && !isNamed)
                 continue;
             if (isNamed)
@@ -41,6 +41,8 @@ internal sealed class ReportedCalls
     public int Omitted => _table.Count - _shown.Count;
 
     public IEnumerable<Call> All => _shown.Select(row => _table[row]);
+
+    public Call this[int place] => _table[_shown[place]];
 
     /// <param name="named">Indices in the history that findings name.</param>
     /// <param name="most">How many operations are shown, besides those that are named.</param>
@@ -60,6 +62,9 @@ internal sealed class ReportedCalls
     /// Maps a history index cited by a finding to its position in the report. Returns null if it is not found.
     /// </summary>
     public int? PlaceOf(long index) => _named.TryGetValue(index, out var place) && place >= 0 ? place : null;
+
+    /// <summary>Checks whether a finding cites an operation.</summary>
+    public bool IsNamed(in Call call) => _named.ContainsKey(call.InvokeIndex) || _named.ContainsKey(call.CompleteIndex);
 
     private void Found(long index)
     {

@@ -17,12 +17,13 @@ internal sealed class TextTable(int most, int longest)
 
     public IReadOnlyList<string?> Texts => _texts;
 
-    public uint NumberOf(string? text)
+    /// <param name="length">How many characters this text may have, if not as many as the others.</param>
+    public uint NumberOf(string? text, int? length = null)
     {
         if (text is null)
             return 0;
-        if (text.Length > longest)
-            text = text[..longest] + Rest;
+        if (text.Length > (length ?? longest))
+            text = text[..(length ?? longest)] + Rest;
         if (_numbers.TryGetValue(text, out var number))
             return number;
         if (_texts.Count >= most && text != Rest)

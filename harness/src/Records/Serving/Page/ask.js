@@ -1,8 +1,21 @@
-/** Something of the server as JSON; null if it is not there. */
+import { element } from "./element.js";
+
+/** Something of the server as JSON; null if it is not there. Any other failure is thrown, in words for the reader. */
 export async function ask(path) {
-  const answer = await fetch(path);
-  return answer.ok ? answer.json() : null;
+  const answer = await fetch(path).catch(() => {
+    throw new Error("The server does not answer. Start it again with: elastickv-jepsen serve");
+  });
+  if (answer.status === 404)
+    return null;
+  if (!answer.ok)
+    throw new Error(`The server could not read ${path} (status ${answer.status}).`);
+  return answer.json().catch(() => {
+    throw new Error(`${path} is damaged: it is not JSON.`);
+  });
 }
+
+/** What is shown in place of something that could not be read. */
+export const failure = error => element("p", { class: "empty", role: "alert" }, error.message);
 
 /** The address of a file of a run. */
 export const fileOf = (run, path) => `/runs/${run}/${path.split("/").map(encodeURIComponent).join("/")}`;

@@ -46,6 +46,6 @@ const subject = run => run.name.replace(/ seed \d+$/, "");
 
 /** One run; a click leads to it, if this store has it still. */
 function mark(run) {
-  const name = `${run.error ?? verdictName(run.outcome)}: ${run.name}, ${Math.round(run.seconds)} s`;
+  const name = `${run.error ?? verdictName(run.outcome)}: ${run.name}, ${Math.round(run.seconds)} s${run.id ? "" : "; not in this store"}`;
   return element("button", { type: "button", class: `mark ${run.outcome ?? "unjudged"}`, title: name, "aria-label": name, disabled: !run.id, onclick: () => show({ view: "", run: run.id, with: "" }) });
 }

@@ -8,19 +8,29 @@ const Noise = 0.1;
 /** Two runs beside each other; what differs is marked. */
 export async function comparison(one, other, closeButton) {
   const [speeds, others] = await Promise.all([one, other].map(run => ask(`/api/speeds/${run.id}`)));
-  const causes = pairs(...[one, other].map(({ outcome }) => outcome?.newCauses.concat(outcome.knownCauses)), "signature");
-  const [left, right] = [one, other].map(run => facts(run.plan, run.card));
+  const causes = pairs(...[one, other].map(causesOf), "identity");
+  const [left, right] = [one, other].map(run => ({ build: run.subject?.node ?? run.card?.build, ...facts(run.plan, run.card) }));
   return [
     element("div", { class: "top" }, element("h2", null, "Two runs"), closeButton),
     table([" ", ...[one, other].map(run => run.id)],
       row("verdict", ...[one, other].map(run => verdictName(run.card?.outcome))),
-      Object.keys(left).filter(name => left[name] ?? right[name]).map(name => row(name, left[name] ?? "–", right[name] ?? "–"))),
-    causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).what, ...[a, b].map(cause => cause ? plural(cause.violations, "violation") : "–"))))],
+      Object.keys(left).filter(name => left[name] || right[name]).map(name => row(name, left[name] || "–", right[name] || "–"))),
+    causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).title, a?.told ?? "–", b?.told ?? "–")))],
     element("h3", null, "Checkers"),
     table([], pairs(one.verdict?.results, other.verdict?.results, "checker").map(([name, a, b]) => row(name, ...[a, b].map(result => result ? result.verdict : "–")))),
     element("h3", null, "Throughput and p99 latency by phase"),
     table([], pairs(speeds?.map(named), others?.map(named), "name").map(([name, a, b]) => speedRow(name, a, b))),
   ];
+}
+
+/** A run's causes, one for each identity, with the number of its violations and whether it is new. */
+function causesOf({ outcome }) {
+  const all = outcome?.newCauses.concat(outcome.knownCauses) ?? [];
+  return [...Map.groupBy(all, cause => cause.identity)].map(([identity, same]) => ({
+    identity,
+    title: same[0].issue ? `${same[0].issue.id}: ${same[0].what}` : same[0].what,
+    told: `${outcome.newCauses.includes(same[0]) ? "new" : "known"}, ${plural(same.reduce((sum, cause) => sum + cause.violations, 0), "violation")}`,
+  }));
 }
 
 const named = speed => ({ ...speed, name: `${speed.phase} ${speed.function}` });

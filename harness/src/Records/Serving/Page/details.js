@@ -1,4 +1,4 @@
-import { ask, fileOf } from "./ask.js";
+import { ask, failure, fileOf } from "./ask.js";
 import { outcomeSections } from "./causes.js";
 import { comparison } from "./compare.js";
 import { element, place } from "./element.js";
@@ -31,12 +31,16 @@ export async function showDetails() {
     return;
   if (other)
     place("details", element("p", { class: "soft" }, "Reading both histories…"));
-  const [one, two] = await Promise.all([readRun(run), other ? readRun(other) : null]);
-  if (selection !== selections)
-    return;
-  const content = one.plan === null ? [element("p", null, `There is no run ${run} in this store.`), close()] : two ? await comparison(one, two, close()) : about(one);
+  const content = await describe([run, other].filter(Boolean)).catch(error => [failure(error), close()]);
   if (selection === selections)
     place("details", content);
+}
+
+async function describe(ids) {
+  const runs = await Promise.all(ids.map(readRun)), gone = runs.find(run => run.plan === null);
+  if (gone)
+    throw new Error(`There is no run ${gone.id} in this store.`);
+  return runs.length > 1 ? comparison(...runs, close()) : about(runs[0]);
 }
 
 const close = () => element("button", { type: "button", class: "quiet", title: "Close (Escape)", onclick: () => show({ run: "", with: "" }) }, "Close");

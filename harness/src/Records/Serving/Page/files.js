@@ -1,4 +1,4 @@
-import { ask, fileOf } from "./ask.js";
+import { ask, failure, fileOf } from "./ask.js";
 import { element } from "./element.js";
 import { size } from "./text.js";
 
@@ -6,7 +6,8 @@ import { size } from "./text.js";
 export function fileTree(run, folder = "") {
   const list = element("ul", { class: "files" });
   ask(`/api/files/${run}/${folder.split("/").map(encodeURIComponent).join("/")}`).then(entries =>
-    list.replaceChildren(...(entries ?? []).map(entry => entry.size === null ? folderItem(run, `${folder}${entry.name}/`, entry.name) : fileItem(run, folder + entry.name, entry))));
+    list.replaceChildren(...(entries ?? []).map(entry => entry.size === null ? folderItem(run, `${folder}${entry.name}/`, entry.name) : fileItem(run, folder + entry.name, entry))),
+  error => list.replaceChildren(element("li", null, failure(error))));
   return list;
 }
 

@@ -12,7 +12,7 @@ const texts = new WeakMap();
 function textOf(run) {
   if (!texts.has(run)) {
     const causes = run.causes.flatMap(cause =>
-      [cause.what, cause.mechanism, cause.signature, cause.knownIssue, ...cause.nodes]);
+      [cause.what, cause.mechanism, cause.signature, cause.identity, ...cause.nodes]);
     texts.set(run, [run.id, `seed ${run.seed}`, run.workload, run.scenario, run.defect, run.build, moment(run.started), ...causes].filter(Boolean).join(" ").toLowerCase());
   }
   return texts.get(run);
@@ -20,7 +20,7 @@ function textOf(run) {
 
 let found = {};
 
-/** The runs that the filters leave: every word must be there. */
+/** The runs that the filters leave: those with the cause that the text names exactly, or else with every word of it. */
 export function shownRuns() {
   const { runs, text, hide, only } = state;
   if (found.runs !== runs || found.text !== text || found.hide !== hide || found.only !== only)
@@ -30,7 +30,9 @@ export function shownRuns() {
 
 function find() {
   const words = state.text.toLowerCase().split(/\s+/).filter(Boolean), hidden = state.hide.split(" ");
-  return state.runs.filter(run => !hidden.includes(verdictOf(run)) && words.every(word => textOf(run).includes(word))
+  const hasCause = run => run.causes.some(cause => cause.identity === state.text);
+  const matches = state.runs.some(hasCause) ? hasCause : run => words.every(word => textOf(run).includes(word));
+  return state.runs.filter(run => !hidden.includes(verdictOf(run)) && matches(run)
     && (state.only !== "new" || newCauses(run).length > 0));
 }
 
@@ -61,9 +63,11 @@ export function buildFilters() {
   });
 }
 
+/** The first click shows only that verdict, and further ones add or remove one. With none chosen, all are shown. */
 function toggle(verdict) {
-  const hidden = state.hide.split(" ").filter(Boolean);
-  show({ hide: (hidden.includes(verdict) ? hidden.filter(one => one !== verdict) : [...hidden, verdict]).join(" ") });
+  const hidden = Verdicts.filter(one => state.hide.split(" ").includes(one));
+  const next = Verdicts.filter(one => (hidden.length === 0 || hidden.includes(one)) !== (one === verdict));
+  show({ hide: next.length === Verdicts.length ? "" : next.join(" ") });
 }
 
 /** The older one to the left. */

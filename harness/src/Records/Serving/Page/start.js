@@ -1,4 +1,4 @@
-import { ask } from "./ask.js";
+import { ask, failure } from "./ask.js";
 import { showCampaigns } from "./campaigns.js";
 import { firstTheme, setTheme, toggleTheme } from "./colours.js";
 import { showDetails } from "./details.js";
@@ -6,6 +6,7 @@ import { element, place } from "./element.js";
 import { buildFilters } from "./narrow.js";
 import { followKeys } from "./keys.js";
 import { buildList } from "./list-of-runs.js";
+import { followSkipLink } from "./skip.js";
 import { show, state, watch } from "./state.js";
 import { plural } from "./text.js";
 import { showTrends } from "./trends.js";
@@ -18,6 +19,7 @@ place("tools", element("button", { type: "button", class: "quiet", title: "Light
 buildFilters();
 buildList();
 followKeys();
+followSkipLink();
 watch(change => {
   if (Object.hasOwn(change, "view"))
     showView();
@@ -34,7 +36,7 @@ globalThis.store = state;
 
 /** Runs come and are judged while the page is open. */
 async function refresh() {
-  const answer = await (await fetch("/api/runs")).text();
+  const answer = await fetch("/api/runs").then(reply => reply.text(), () => known);
   if (answer === known)
     return;
   known = answer;
@@ -53,5 +55,6 @@ function showView() {
   } }, name)));
   for (const view of Object.keys(Views))
     document.getElementById(view || "runs").hidden = view !== state.view;
-  Views[state.view]?.draw?.();
+  const { view } = state;
+  Views[view].draw?.().catch(error => place(view, failure(error)));
 }

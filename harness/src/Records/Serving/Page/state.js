@@ -42,5 +42,7 @@ addEventListener("popstate", () => {
 
 function read() {
   const address = new URLSearchParams(location.hash.slice(1));
+  if (!["campaigns", "trends"].includes(address.get("view")))
+    address.delete("view");
   return Object.fromEntries(Kept.map(name => [name, address.get(name) ?? ""]));
 }

@@ -41,12 +41,13 @@ export function outcomeName(run) {
 /** At most three digits that say something. */
 export const short = number => number === null || number === undefined ? "–" : number >= 100 ? grouped(Math.round(number)) : Number(number.toPrecision(3)).toString();
 
-export function facts({ seed, settings, scenario }, card) {
+export function facts({ seed, settings, scenario, steps }, card) {
+  const faults = new Set((steps ?? []).map(step => step.fault?.kind).filter(Boolean));
   return {
-    started: moment(card.started), seed: String(card.seed ?? seed), scenario: scenario?.name,
+    started: card && moment(card.started), seed: String(card?.seed ?? seed), scenario: scenario?.name,
     defect: settings.defect, workload: settings.workload,
     nodes: settings.nodes,
     load: `${settings.concurrency} clients, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`,
-    faults: settings.faults?.join(", "),
+    faults: [...faults].join(", ") || "none",
   };
 }

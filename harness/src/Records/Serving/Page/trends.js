@@ -15,6 +15,7 @@ export async function showTrends() {
     return;
   }
   place("trends", element("div", { class: "columns" },
+    trends.missing && element("p", { class: "unknown", id: "missing" }, trends.missing),
     chapter("Causes", "New causes first, each from its first occurrence to its last.", causes(trends)),
     chapter("Verdicts", `${plural(trends.runs.length, "run")} since ${day(trends.runs[0].started)}, newest on the right. A scenario is flaky if its verdict changes while the node does not.`, kinds(trends)),
     chapter("Performance by phase", "One point for each commit of the node, newest on the right. Latencies are medians over its runs.", speeds(trends))));
@@ -38,12 +39,12 @@ function mark(run) {
 
 function causes({ causes, runs }) {
   if (causes.length === 0)
-    return element("p", null, "No run has a cause.");
+    return element("p", null, "No archived run has a cause.");
   return element("table", null, causes.map(cause => {
     const shown = cause.shownBy, isNew = cause.status.startsWith("new");
     const [first, last] = [runs[shown[0]], runs[shown.at(-1)]];
     return element("tr", null,
-      element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.signature ?? cause.mechanism, run: "" }) }, cause.what),
+      element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.identity, only: "", hide: "", run: "", with: "" }) }, cause.what),
         element("div", { class: "soft" },
           element("b", { class: isNew && "invalid" }, cause.status.replace("inconclusive", "unknown")),
           " · ", plural(cause.runs, "run"),

@@ -11,7 +11,7 @@ import { pan, zoom } from "./scale.js";
 import { placeOf } from "./select.js";
 import { moment, plural } from "./words.js";
 
-const Modes = { latency: "Latency", calls: "Calls", keys: "Keys" };
+export const Modes = { latency: "Latency", calls: "Calls", keys: "Keys" };
 const Surfaces = [overview, lanes, rates, resources, operations];
 
 /** Builds the charts, which share one axis of time, and keeps them drawn. */

@@ -1,5 +1,6 @@
 import { app, look } from "./app.js";
 import { element } from "./element.js";
+import { reveal } from "./reveal.js";
 import { windowOf } from "./scale.js";
 import { moment } from "./words.js";
 
@@ -8,7 +9,10 @@ const Most = 2000;
 /** The timeline in words; each line leads to its moment. */
 export function eventList() {
   const { events } = app.content;
-  const go = event => look(windowOf(event.at - 1.5, event.at + 1.5));
+  const go = event => {
+    look(windowOf(event.at - 1.5, event.at + 1.5));
+    reveal("#charts");
+  };
   const row = event => element("tr", { "data-at": event.at, tabindex: 0, onclick: () => go(event), onkeydown: key => key.key === "Enter" && go(event) },
     element("td", { class: "number" }, moment(event.at, 1)),
     element("td", null, event.nodes.join(", ")),

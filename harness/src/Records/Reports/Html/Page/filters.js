@@ -10,7 +10,7 @@ export function buildFilters() {
   const field = (name, about, more) => element("input", { name, placeholder: about, "aria-label": `Filter by ${name}`, autocomplete: "off", spellcheck: "false", ...more, oninput: event => choose({ [name]: event.target.value.trim() }) });
   document.getElementById("filters").addEventListener("submit", event => event.preventDefault());
   place("filters",
-    element("span", null, field("key", "key", { list: "keys", id: "key" }), " ", field("process", "process", { class: "narrow", inputmode: "numeric", pattern: "[0-9]*" })),
+    element("span", null, field("key", "key", { list: "keys", id: "key" }), " ", field("process", "process", { class: "narrow", pattern: "[pP]?[0-9]*" })),
     element("datalist", { id: "keys" }, keyNames.slice(1, MostSuggested).map(value => element("option", { value }))),
     switches("node", nodeNames), switches("func", functionNames), switches("outcome", [null, 1, 2, 3].map(outcome => outcome && outcomeName(outcome))),
     element("button", { type: "button", class: "quiet", id: "clear", onclick: () => choose(everything()) }, "Show all"));

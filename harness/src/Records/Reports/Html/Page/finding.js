@@ -5,7 +5,7 @@ import { hexView } from "./hex.js";
 import { lineOf, openLine } from "./logs.js";
 import { openFinding } from "./open.js";
 import { callTable } from "./table.js";
-import { duration } from "./words.js";
+import { duration, valueOf } from "./words.js";
 
 /** A finding with all that proves it. */
 export function explained(number) {
@@ -18,16 +18,22 @@ export function explained(number) {
       element("button", { type: "button", onclick: () => look({ finding: null }) }, "All findings"),
       element("span", { class: "last" }), step("Previous", number - 1), step("Next", number + 1)),
     element("h2", null, finding.kind.replaceAll("-", " "), element("span", { class: "soft" }, ` (checker ${finding.checker})`)),
-    finding.known && element("p", { class: "soft" }, "A known issue accounts for this finding."),
+    finding.known && element("p", { class: "soft" }, `Known issue ${finding.issues.join(" or ")} accounts for this finding.`),
     element("p", null, withLetters(finding.proof ?? finding.message, named)),
     line && element("button", { type: "button", class: "link", id: "open-log", onclick: showLog },
       `Show ${finding.node ? `the log of ${finding.node}` : "the logs"} at this finding`),
-    named.size > 0 && element("dl", { class: "facts" }, [...named].flatMap(([value, letter]) => [element("dt", null, element("b", null, letter)), element("dd", { class: "code" }, value)])),
+    named.size > 0 && element("dl", { class: "facts" }, [...named].flatMap(([value, letter]) => [element("dt", null, element("b", null, letter)), element("dd", { class: "code" }, excerpt(value, finding))])),
     finding.calls.length > 0 && callTable(finding.calls, value => named.get(value) ?? value),
     finding.proof && element("details", null,
       element("summary", { class: "soft" }, "The checker's message"), withLetters(finding.message, named)),
     finding.file && disk(finding),
     why && finding.key && why.startsWith(`Key ${finding.key} `) && [element("h3", null, "Step by step"), element("pre", { class: "why", tabindex: 0 }, why)]);
+}
+
+/** Of a long value, the command that the finding is about or else the beginning, and all of it on request. */
+function excerpt(value, { calls, quotes }) {
+  const quote = quotes[calls.findIndex(call => valueOf(call) === value)];
+  return quote ? [quote, element("details", null, element("summary", { class: "soft" }, "The whole operation"), value)] : value;
 }
 
 /** Values are long and alike; a letter for each can be read and compared. */

@@ -1,5 +1,8 @@
 import { app, choose, look, watch } from "./app.js";
+import { Modes } from "./charts.js";
+import { everything } from "./filters.js";
 import { openFinding } from "./open.js";
+import { Tabs } from "./panel.js";
 import { windowOf } from "./scale.js";
 
 /**
@@ -7,32 +10,41 @@ import { windowOf } from "./scale.js";
  * history.jsonl), `&mode=calls`, `&process=4`, `&tab=events`, and what is hidden: `&node=n1,n2`, `&func=read`, `&outcome=ok`.
  */
 const Around = 1, Pause = 200;
-const Plain = ["mode", "tab"], Hidden = { node: "nodeNames", func: "functionNames" }, Outcomes = ["", "ok", "fail", "info"];
+const Hidden = { node: "nodeNames", func: "functionNames" }, Outcomes = ["", "ok", "fail", "info"];
+
+/** The finding of the history's current entry. Another one gets its own entry, so that Back leads to the one before. */
+let entered = null, timer = null;
 
 export function followLinks() {
-  addEventListener("hashchange", () => location.hash !== written && read());
+  addEventListener("hashchange", read);
   read();
-  let timer = null;
   watch(() => {
     clearTimeout(timer);
-    timer = setTimeout(write, Pause);
+    if (app.view.finding === entered)
+      timer = setTimeout(write, Pause, "replaceState");
+    else
+      write("pushState");
   });
 }
 
-let written = "";
-
+/** Shows what the address says, and the default for each part that it lacks or that is unknown. */
 function read() {
+  clearTimeout(timer);
   const parts = location.hash.slice(1).split("&"), place = parts.find(part => !part.includes("=")) ?? "", told = new URLSearchParams(parts.filter(part => part.includes("=")).join("&"));
-  const [, key, from, to] = /^([^@]*)(?:@([\d.]+)s?(?:-([\d.]+)s?)?)?$/.exec(place) ?? [];
-  if (told.has("finding"))
-    openFinding(Number(told.get("finding")) - 1);
+  const [, key = "", from, to] = /^([^@]*)(?:@(\d*\.?\d+)s?(?:-(\d*\.?\d+)s?)?)?/.exec(place);
+  look({ from: 0, to: app.end, mode: "latency", call: null, tab: "findings" });
+  choose(everything());
+  openFinding(Number(told.get("finding")) - 1);
+  entered = app.view.finding;
   const sets = Object.fromEntries(Object.entries(Hidden).map(([part, names]) => [part, numbers(told.get(part), app.content[names])]));
-  if (!told.has("finding") || key)
-    choose({ key: decodeURIComponent(key ?? ""), process: told.get("process") ?? "", ...sets, outcome: numbers(told.get("outcome"), Outcomes) });
+  if (entered === null || place)
+    choose({ key: new URLSearchParams(`key=${key.replaceAll("+", "%2B")}`).get("key"), process: told.get("process") ?? "", ...sets, outcome: numbers(told.get("outcome"), Outcomes) });
   if (from)
     look(to ? windowOf(Number(from), Number(to)) : windowOf(Number(from) - Around, Number(from) + Around));
-  for (const name of Plain.filter(name => told.has(name)))
-    look({ [name]: told.get(name) });
+  for (const [name, known] of Object.entries({ mode: Modes, tab: Tabs })) {
+    if (Object.hasOwn(known, told.get(name)))
+      look({ [name]: told.get(name) });
+  }
   if (told.has("call"))
     look({ call: callOf(Number(told.get("call"))) });
 }
@@ -46,20 +58,23 @@ function callOf(index) {
   return index > -1 && call >= 0 ? call : null;
 }
 
-function write() {
+/** A finding alone stands for its own window, mode and key, so beside one the defaults are written too. */
+function write(how) {
   const { view, filter, content } = app, told = new URLSearchParams();
   const set = (name, value) => value && told.set(name, value);
   set("finding", view.finding !== null && String(view.finding + 1));
   set("call", view.call !== null && String(app.calls.invocation[view.call]));
-  set("mode", view.mode !== "latency" && view.mode);
+  set("mode", (view.mode !== "latency" || view.finding !== null) && view.mode);
   set("tab", view.tab !== "findings" && view.tab);
   set("process", filter.process);
   Object.entries(Hidden).forEach(([part, names]) => set(part, [...filter[part]].map(number => content[names][number]).join(",")));
   set("outcome", [...filter.outcome].map(outcome => Outcomes[outcome]).join(","));
   const digits = Math.max(1, Math.min(6, Math.ceil(2 - Math.log10(view.to - view.from))));
   const isWhole = view.from === 0 && view.to === app.end;
-  const place = encodeURIComponent(filter.key) + (isWhole ? "" : `@${view.from.toFixed(digits)}s-${view.to.toFixed(digits)}s`);
-  written = `#${[place, told.toString()].filter(Boolean).join("&")}`;
-  if (written !== location.hash && (written !== "#" || location.hash))
-    history.replaceState(null, "", written);
+  const span = `@${view.from.toFixed(digits)}s-${isWhole ? Math.ceil(view.to) : view.to.toFixed(digits)}s`;
+  const place = encodeURIComponent(filter.key) + (isWhole && view.finding === null ? "" : span);
+  const address = [place, told.toString()].filter(Boolean).join("&");
+  entered = view.finding;
+  if (address !== location.hash.slice(1))
+    history[how](null, "", `#${address}`);
 }

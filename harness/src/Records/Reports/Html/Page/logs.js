@@ -1,6 +1,7 @@
 // @ts-check
 import { app, look } from "./app.js";
 import { findingTime } from "./evidence.js";
+import { reveal } from "./reveal.js";
 import { placeAt } from "./scale.js";
 import { colors } from "./theme.js";
 import { moment, plural } from "./words.js";
@@ -57,6 +58,7 @@ export function openLine(line, node) {
   searchLogs("");
   Object.assign(logs, { marked: line, node });
   look({ tab: "logs" });
+  reveal(".log [aria-current]", "center");
 }
 
 /**

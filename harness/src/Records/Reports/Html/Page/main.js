@@ -9,6 +9,7 @@ import { loadLogs } from "./logs.js";
 import { buildPanel } from "./panel.js";
 import { followPrinter } from "./print.js";
 import { select } from "./select.js";
+import { followSkipLink } from "./skip.js";
 import { initialTheme, setTheme } from "./theme.js";
 import { unpack, unpackJson } from "./unpack.js";
 import { moment } from "./words.js";
@@ -31,6 +32,7 @@ async function start() {
   setTheme(initialTheme());
   followLinks();
   followKeyboard();
+  followSkipLink();
   followPrinter();
   watch(say);
   flush();

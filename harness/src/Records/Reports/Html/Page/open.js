@@ -1,5 +1,6 @@
 import { app, choose, look } from "./app.js";
 import { evidenceSpan, findingTime } from "./evidence.js";
+import { reveal } from "./reveal.js";
 import { windowOf } from "./scale.js";
 
 /** Opens a finding: its operations are framed, and nothing but their key is shown. */
@@ -11,6 +12,7 @@ export function openFinding(number) {
   if (finding.calls.length > 0)
     choose({ key: keys.size === 1 ? [...keys][0] ?? "" : "", process: "", node: new Set(), func: new Set(), outcome: new Set() });
   look({ finding: number, call: null, tab: "findings", ...where(finding) });
+  reveal("#panel");
 }
 
 function where(finding) {

@@ -8,7 +8,7 @@ import { logList, updateLogList } from "./log-list.js";
 import { runFacts } from "./run.js";
 
 const Pause = 120;
-const Tabs = {
+export const Tabs = {
   findings: { name: () => "Findings", content: () => app.view.finding === null ? findingList() : explained(app.view.finding) },
   operations: { name: () => "Operations", content: operationList },
   events: { name: () => "Events", content: eventList },

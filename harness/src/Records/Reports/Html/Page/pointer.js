@@ -4,6 +4,7 @@ import { openFinding } from "./open.js";
 import { operationAt, operations } from "./operations.js";
 import { overview } from "./overview.js";
 import { rates } from "./rates.js";
+import { reveal } from "./reveal.js";
 import { windowOf, zoom } from "./scale.js";
 import { gutter } from "./surface.js";
 import { tip } from "./tip.js";
@@ -70,9 +71,10 @@ function click(surface, event, whole) {
     return look(windowOf(time - half, time + half));
   const call = surface === operations ? operationAt(event.offsetX, event.offsetY) : null;
   const { go, open, press } = surface.spotAt(event.offsetX, event.offsetY) ?? {};
-  if (call !== null)
+  if (call !== null) {
     look({ call, tab: "operations" });
-  else if (press)
+    reveal("#panel");
+  } else if (press)
     press();
   else if (open !== undefined)
     openFinding(open);

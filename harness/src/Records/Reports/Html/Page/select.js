@@ -5,7 +5,9 @@ import { Outcome } from "./calls.js";
 export function select(calls, filter, names) {
   const shown = (table, hidden) => Uint8Array.from(table, (_, number) => hidden.has(number) ? 0 : 1);
   const tables = { key: chosenKeys(names.keyNames, filter.key), node: shown(names.nodeNames, filter.node), func: shown(names.functionNames, filter.func), outcome: shown([0, 1, 2, 3], filter.outcome) };
-  return pick(calls, tables, filter.process === "" ? -1 : Number(filter.process));
+  // Tables name a process as p63.
+  const process = filter.process.replace(/^p/i, "");
+  return pick(calls, tables, process === "" ? -1 : /^\d+$/.test(process) ? Number(process) : Infinity);
 }
 
 let selections = 0, room = null;

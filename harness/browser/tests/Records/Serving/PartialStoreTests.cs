@@ -1,0 +1,215 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Serving;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Tests.Plans;
+using Elastickv.Jepsen.Harness.Tests.Records.Archives;
+using Elastickv.Jepsen.Harness.Tests.Records.Reports;
+using Microsoft.Playwright;
+
+namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
+
+/// <summary>
+/// The page of a store whose bugs share one signature, whose last run is not archived, and whose campaign came without
+/// its runs.
+/// </summary>
+[FixtureLifeCycle(LifeCycle.SingleInstance)]
+internal sealed class PartialStoreTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+    private readonly List<string> _troubles = [];
+    private readonly List<string> _runs = [];
+    private Chromium? _chromium;
+    private StoreServer? _server;
+    private IPage _page = null!;
+
+    [OneTimeSetUp]
+    public async Task StartAsync()
+    {
+        _chromium = await Chromium.StartAsync();
+        await AddRunAsync("rollout-quiet", isArchived: true, Wrong("U-8"), Wrong("U-70"), Wrong(null, "LTRIM is wrong"));
+        await AddRunAsync("restart-after-bootstrap", isArchived: true, Wrong("U-8") with { Signature = "stale-read" });
+        await AddRunAsync("rollout-later", isArchived: false, Wrong("U-80"), Wrong(null, "DEL is wrong"));
+        var campaign = Directory.CreateDirectory(_folder.At("campaigns/renamed")).FullName;
+        await File.WriteAllTextAsync($"{campaign}/order.json", """{"campaign": "nightly", "shard": "1/1"}""");
+        await File.WriteAllTextAsync(
+            $"{campaign}/runs.jsonl", """{"id":"gone seed 1","seconds":1,"folder":"/ci/gone/1","error":null}""" + "\n");
+        await File.WriteAllTextAsync(
+            $"{campaign}/verdict.json",
+            """
+            {"verdict": "invalid", "headline": "INVALID", "started": "2026-07-15T12:00:00+00:00",
+             "runs": [{"verdict": "invalid", "folder": "/ci/gone/1"}]}
+            """);
+        await File.WriteAllTextAsync(
+            $"{campaign}/promises.html",
+            $"""<a href="../../gone/1/report.html">gone</a> <a href="../../{_runs[0]}/plan.json">kept</a>""");
+        _server = await StoreServer.StartAsync(_folder.Path, archive: null, port: 0);
+    }
+
+    [OneTimeTearDown]
+    public async Task StopAsync()
+    {
+        if (_chromium is not null)
+            await _chromium.DisposeAsync();
+        if (_server is not null)
+            await _server.DisposeAsync();
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    [TearDown]
+    public void CheckTroubles() =>
+        Assert.That(_troubles.Where(trouble => !trouble.StartsWith("Failed to load", StringComparison.Ordinal)), Is.Empty);
+
+    [Test]
+    public async Task Trends_have_a_row_for_each_bug_which_leads_to_its_runs_despite_the_filters()
+    {
+        await OpenAsync("view=trends&only=new&hide=valid");
+        await Assertions.Expect(_page.Locator("#trends th .soft"))
+            .ToContainTextAsync(["new · 1 run", "U-8 · 2 runs", "U-70 · 1 run"]);
+        Assert.That(await _page.InnerTextAsync("#missing"), Does.Contain("1 of the store's runs"));
+
+        await _page.ClickAsync("#trends th:has-text('U-8') .link");
+
+        Assert.That(await ListRunsAsync(), Is.EquivalentTo(_runs[..2]));
+    }
+
+    [Test]
+    public async Task A_comparison_pairs_causes_by_identity_and_shows_builds_and_faults()
+    {
+        await OpenAsync($"run={_runs[0]}&with={_runs[1]}");
+        await _page.WaitForSelectorAsync("#details .beside");
+
+        var rows = await _page.Locator("#details .beside tr").AllInnerTextsAsync();
+
+        Assert.That(rows, Is.SupersetOf((string[])
+        [
+            "faults\tnone\tkill",
+            "LTRIM is wrong\tnew, 1 violation\t–",
+            "U-8: the history is not linearizable\tknown, 1 violation\tknown, 1 violation",
+            "U-70: the history is not linearizable\tknown, 1 violation\t–",
+        ]));
+        Assert.That(rows, Has.One.Match("^build\t.*build-0.*\t.*build-1"));
+    }
+
+    [Test]
+    public async Task The_skip_link_keeps_the_filters()
+    {
+        await OpenAsync("text=quiet");
+
+        await _page.Keyboard.PressAsync("Tab");
+        await _page.Keyboard.PressAsync("Enter");
+
+        Assert.That(
+            await _page.EvaluateAsync<string>("[document.activeElement.id, location.hash].join()"),
+            Is.EqualTo("list,#text=quiet"));
+    }
+
+    [Test]
+    public async Task A_campaign_without_its_runs_has_their_verdicts_its_date_and_no_dead_link()
+    {
+        await OpenAsync("view=campaigns");
+
+        await Assertions.Expect(_page.Locator("#campaigns .mark.invalid")).ToBeDisabledAsync();
+        Assert.That(await _page.InnerTextAsync("#campaigns"), Does.Contain("Jul 2026"));
+        Assert.That(await ReadColorAsync("#campaigns .mark"), Is.EqualTo(await ReadColorAsync(".conclusion .invalid")));
+        await _page.GotoAsync($"{_server!.Address}runs/campaigns/renamed/promises.html");
+        Assert.That(await _page.InnerTextAsync("body"), Is.EqualTo("gone kept"));
+        Assert.That(await _page.Locator("a").AllInnerTextsAsync(), Is.EqualTo(["kept"]));
+
+        Task<string> ReadColorAsync(string selector) =>
+            _page.Locator(selector).EvaluateAsync<string>("one => getComputedStyle(one).color");
+    }
+
+    [Test]
+    public async Task A_comparison_names_the_run_that_is_gone()
+    {
+        await OpenAsync($"run={_runs[0]}&with=gone/1");
+
+        await Assertions.Expect(_page.Locator("#details")).ToContainTextAsync("There is no run gone/1");
+    }
+
+    [Test]
+    public async Task Once_the_server_has_stopped_a_click_says_so()
+    {
+        await OpenAsync($"run={_runs[0]}");
+        await _page.WaitForSelectorAsync("#details .replay");
+        await _page.RouteAsync("**/*", route => route.AbortAsync());
+
+        await _page.ClickAsync($"[data-run='{_runs[1]}']");
+        await Assertions.Expect(_page.Locator("#details > [role=alert]")).ToContainTextAsync("does not answer");
+        await _page.ClickAsync("#views >> text=Trends");
+        await Assertions.Expect(_page.Locator("#trends")).ToContainTextAsync("does not answer");
+    }
+
+    [Test]
+    public async Task A_phone_shows_the_whole_name_of_a_run_and_an_unknown_view_is_ignored()
+    {
+        await OpenAsync("view=foo");
+        await _page.SetViewportSizeAsync(390, 800);
+
+        var name = _page.GetByText("restart-after-bootstrap", new() { Exact = true });
+
+        await Assertions.Expect(name).ToBeInViewportAsync(new() { Ratio = 1 });
+        Assert.That(await name.EvaluateAsync<bool>("cell => cell.scrollWidth <= cell.clientWidth"), Is.True);
+    }
+
+    [Test]
+    public async Task A_click_on_a_verdict_shows_its_runs_and_a_second_shows_all()
+    {
+        await OpenAsync("");
+
+        await _page.ClickAsync("[data-verdict=invalid]");
+        Assert.That(await ListRunsAsync(), Is.EquivalentTo([_runs[0], _runs[2]]));
+        await _page.ClickAsync("[data-verdict=invalid]");
+        Assert.That(await ListRunsAsync(), Is.EquivalentTo(_runs));
+    }
+
+    private static Cause Wrong(string? issue, string? step = null) => new(
+        "not-linearizable",
+        step ?? "the history is not linearizable",
+        new Finding("not-linearizable", "no order") { Diagnosis = step },
+        1)
+    {
+        Signature = "not-linearizable: redis-model",
+        Known = issue is null ? null : $"{issue} a-link",
+    };
+
+    /// <summary>Each run has a build of its own, and all but the first have a fault.</summary>
+    private async Task AddRunAsync(string name, bool isArchived, params Cause[] causes)
+    {
+        var (store, number) = (new RunStore(_folder.Path), _runs.Count);
+        var run = store.Create(name, ArchiveSample.Start.AddMinutes(number));
+        var verdict = new RunVerdict([OutcomeSample.Result(Verdict.Invalid, causes[0].First)])
+        {
+            AcceptsKnown = true,
+            Causes = [.. causes],
+        };
+        _runs.Add(run.Label);
+        PlanFile.Write(number == 0 ? PlanSample.Of() : PlanSample.Of(PlanSample.Kill("f1", "n2")), run.Plan);
+        await using (var file = File.Create(run.Verdict))
+            VerdictFile.Write(verdict, file);
+        var subject = new RunSubject("docker", $"build-{number}");
+        using (var timeline = TimelineWriter.Create(run.Timeline))
+            timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject));
+        var archived = ArchiveSample.Run(number, Verdict.Invalid);
+        var outline = archived.Outline with { Folder = run.Label, RecordedOutcome = Verdict.Invalid };
+        if (isArchived)
+            await new SqliteArchive(store.Archive).AddAsync(archived with { Outline = outline, Verdict = verdict }, default);
+    }
+
+    private Task<string[]> ListRunsAsync() =>
+        _page.EvaluateAsync<string[]>("[...document.querySelectorAll('[data-run]')].map(row => row.dataset.run)");
+
+    private async Task OpenAsync(string address)
+    {
+        _troubles.Clear();
+        _page = await _chromium!.OpenAsync(_troubles);
+        await _page.Context.RouteAsync($"{_server!.Address}**", PageRequests.FetchOutsideBrowserAsync);
+        await _page.GotoAsync($"{_server.Address}#{address}");
+        await _page.WaitForFunctionAsync("() => globalThis.store");
+    }
+}
