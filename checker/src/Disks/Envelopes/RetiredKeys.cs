@@ -84,7 +84,11 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     }
 
     private string? ProveLateUse(
-        string log, Proposals earlier, Nonce nonce, IReadOnlyList<WrittenValue> carried, (ulong Index, uint Key) rotation)
+        string log,
+        Proposals earlier,
+        Nonce nonce,
+        IReadOnlyList<WrittenValue> carried,
+        (ulong Index, uint Key) rotation)
     {
         if (_firstUse.TryGetValue((log, nonce.Node, rotation.Key), out var first) && (nonce.Epoch > first.Epoch || (nonce.Epoch == first.Epoch && nonce.Count > first.Count + InFlight)))
             return $"although its writer had already used key {rotation.Key}, which replaced it at index "
@@ -134,7 +138,7 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         return ids.Length == 2 && !keys.IsActive(key.Id);
     }
 
-    /// <summary>Values are dated only once an entry has an old key, since that takes another pass over the logs.</summary>
+    /// <summary>Values are dated only once an entry has an old key, since that reads the logs again.</summary>
     private sealed class Proposals
     {
         public List<(ulong Index, WrittenValue Value)> Undated { get; } = [];

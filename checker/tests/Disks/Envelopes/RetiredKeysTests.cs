@@ -59,7 +59,8 @@ internal sealed class RetiredKeysTests
         if (confirmed is { } time)
             events.Event(time, RunEventKind.RolloutEnd, "", data: new RolloutEnded(RolloutResult.Done) { RaftKey = 4 });
         var node = Sketch.Node(
-            "n1", [.. earlier, Sketch.Rotate(201, 4), Sketch.Put(202, "item", Value(1)), Sketch.Put(203, "k", Value(2))]);
+            "n1",
+            [.. earlier, Sketch.Rotate(201, 4), Sketch.Put(202, "item", Value(1)), Sketch.Put(203, "k", Value(2))]);
         var run = Sketch.Run(node) with
         {
             History = events.Run.History,
@@ -79,6 +80,7 @@ internal sealed class RetiredKeysTests
         return Judge(203, "k") is not null;
 
         string? Judge(ulong index, string key) => retired.FindLateUse(
-            "log", Sketch.At(index), keys.Ring.Find(2)!, new Nonce(7, 1, index), [.. WrittenValues.In(run).ValuesOf(key)]);
+            "log", Sketch.At(index), keys.Ring.Find(2)!, new Nonce(7, 1, index),
+            [.. WrittenValues.In(run).ValuesOf(key)]);
     }
 }

@@ -45,7 +45,7 @@ internal sealed class ReplicaDiffTests
         Assert.That(_notes.Said(), Is.EqualTo(version is > 5 and <= 7 ? missed : []));
     }
 
-    /// <summary>Entry 10 commits a below the last timestamp of both nodes. Entry 11 is empty, and 12 is in no log.</summary>
+    /// <summary>Entry 10 commits the key a late. Entry 11 is empty, and 12 is in no log.</summary>
     [TestCase("a", 9UL, 10UL, ExpectedResult = false)]
     [TestCase("a", 10UL, 9UL, ExpectedResult = false)]
     [TestCase("a", 10UL, 11UL, ExpectedResult = true)]

@@ -44,7 +44,8 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
     public static IEnumerable<CauseTrend> Of(IReadOnlyList<RunOutline> runs) => Find(runs).Select(found => found.Trend);
 
     /// <summary>Returns each cause's trend with its identity and the indexes of the runs that showed it.</summary>
-    internal static IEnumerable<(CauseTrend Trend, string Identity, List<int> Runs)> Find(IReadOnlyList<RunOutline> runs)
+    internal static IEnumerable<(CauseTrend Trend, string Identity, List<int> Runs)> Find(
+        IReadOnlyList<RunOutline> runs)
     {
         // A cause that was archived without a signature continues in a later one with the same title.
         var signed = runs.SelectMany(run => run.Causes).Where(cause => cause.Signature is not null)

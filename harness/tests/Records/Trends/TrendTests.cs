@@ -103,13 +103,18 @@ internal class TrendTests
             plain with { What = "a title", Step = "LTRIM on a list: the reply is wrong" },
             plain with { What = "another title", Step = "DEL on a set: the reply is wrong" },
         ];
-        var runs = causes.Select((cause, number) =>
-            ArchiveSample.Outline(number, Verdict.Invalid) with { Causes = [cause], RecordedOutcome = Verdict.Invalid });
+        var runs = causes.Select((cause, number) => ArchiveSample.Outline(number, Verdict.Invalid) with
+        {
+            Causes = [cause],
+            RecordedOutcome = Verdict.Invalid,
+        });
 
         Assert.That(
             CauseTrend.Of([.. runs]).Select(trend => (trend.Status, trend.Runs)),
-            Is.EqualTo(
-                [("new", 1), ("new", 2), ("new", 1), ("new in 1 of 2, else known issue U-70", 2), ("known issue U-08", 2)]));
+            Is.EqualTo([
+                ("new", 1), ("new", 2), ("new", 1),
+                ("new in 1 of 2, else known issue U-70", 2), ("known issue U-08", 2),
+            ]));
     }
 
     [TestCase("lost", 0)]

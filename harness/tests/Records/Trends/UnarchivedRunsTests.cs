@@ -18,7 +18,10 @@ internal sealed class UnarchivedRunsTests
         StoreSample.Write(folder.Path, 4);
         var runs = new RunStore(folder.Path).Runs.OrderBy(run => run.Started).ToList();
         RunOutline[] outlines =
-            [.. archived.Select(at => ArchiveSample.Outline(at) with { Folder = runs[at].Label, Started = runs[at].Started })];
+        [
+            .. from at in archived
+               select ArchiveSample.Outline(at) with { Folder = runs[at].Label, Started = runs[at].Started },
+        ];
 
         Assert.That(UnarchivedRuns.Describe(folder.Path, outlines, most), note is null ? Is.Null : Does.Contain(note));
     }

@@ -27,7 +27,9 @@ internal static class PageRequests
         }
         """;
 
-    /// <summary>Chromium aborts its own requests whenever a network interface changes, as when a container starts.</summary>
+    /// <summary>
+    /// Chromium aborts its own requests whenever a network interface changes, as when a container starts.
+    /// </summary>
     public static async Task FetchOutsideBrowserAsync(IRoute route) =>
         await route.FulfillAsync(new RouteFulfillOptions { Response = await route.FetchAsync(new() { Timeout = 0 }) });
 }

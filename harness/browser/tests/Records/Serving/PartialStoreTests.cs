@@ -30,7 +30,8 @@ internal sealed class PartialStoreTests : IDisposable
     public async Task StartAsync()
     {
         _chromium = await Chromium.StartAsync();
-        await AddRunAsync("rollout-quiet", isArchived: true, Wrong("U-8"), Wrong("U-70"), Wrong(null, "LTRIM is wrong"));
+        await AddRunAsync(
+            "rollout-quiet", isArchived: true, Wrong("U-8"), Wrong("U-70"), Wrong(null, "LTRIM is wrong"));
         await AddRunAsync("restart-after-bootstrap", isArchived: true, Wrong("U-8") with { Signature = "stale-read" });
         await AddRunAsync("rollout-later", isArchived: false, Wrong("U-80"), Wrong(null, "DEL is wrong"));
         var campaign = Directory.CreateDirectory(_folder.At("campaigns/renamed")).FullName;
@@ -61,8 +62,8 @@ internal sealed class PartialStoreTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [TearDown]
-    public void CheckTroubles() =>
-        Assert.That(_troubles.Where(trouble => !trouble.StartsWith("Failed to load", StringComparison.Ordinal)), Is.Empty);
+    public void CheckTroubles() => Assert.That(
+        _troubles.Where(trouble => !trouble.StartsWith("Failed to load", StringComparison.Ordinal)), Is.Empty);
 
     [Test]
     public async Task Trends_have_a_row_for_each_bug_which_leads_to_its_runs_despite_the_filters()
@@ -197,8 +198,9 @@ internal sealed class PartialStoreTests : IDisposable
             timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject));
         var archived = ArchiveSample.Run(number, Verdict.Invalid);
         var outline = archived.Outline with { Folder = run.Label, RecordedOutcome = Verdict.Invalid };
+        archived = archived with { Outline = outline, Verdict = verdict };
         if (isArchived)
-            await new SqliteArchive(store.Archive).AddAsync(archived with { Outline = outline, Verdict = verdict }, default);
+            await new SqliteArchive(store.Archive).AddAsync(archived, default);
     }
 
     private Task<string[]> ListRunsAsync() =>

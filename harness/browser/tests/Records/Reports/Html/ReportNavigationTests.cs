@@ -25,7 +25,8 @@ internal sealed class ReportNavigationTests : IDisposable
         var read = new Finding("stale-read", "a stale value was read") { Operations = [9] };
         var verdict = new RunVerdict([OutcomeSample.Result(Verdict.Invalid, read)]);
         await File.WriteAllTextAsync(_folder.At("report.html"), PageSample.Write(PageSample.History(500), verdict));
-        await File.WriteAllTextAsync(_folder.At("known.html"), PageSample.Write(new History([]), OutcomeSample.OnlyKnown));
+        await File.WriteAllTextAsync(
+            _folder.At("known.html"), PageSample.Write(new History([]), OutcomeSample.OnlyKnown));
         await using var halted = File.Create(_folder.At("halted.html"));
         HtmlReport.Write(HaltedRunSample.Run(_folder.Path), HaltedRunSample.Result, halted);
     }
