@@ -57,6 +57,9 @@ internal static class FileEdits
         return image with { Files = others.Add(changed with { Mode = mode }) };
     }
 
+    public static LifeState PutSidecar(LifeState state, byte[] content) =>
+        Put(state, SidecarPath, Bytes(SidecarPath, content));
+
     /// <summary>Parses <c>sidecar HOW</c>. A folder that is not empty blocks root too, which a mode does not.</summary>
     public static DiskEdit? ParseSidecar(string how) => how switch
     {

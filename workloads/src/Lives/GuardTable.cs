@@ -16,7 +16,7 @@ internal static class GuardTable
     public static ImmutableArray<GuardCase> Cases => Parsed.Value;
 
     /// <summary>The names of the steps that the rows take.</summary>
-    public static IEnumerable<string> Steps => ReadRows().SelectMany(Braces.Expand)
+    public static IEnumerable<string> Steps => ReadRows().Concat(ReadRows(FeatureLives.Table)).SelectMany(Braces.Expand)
         .SelectMany(text => text.Split(',', StringSplitOptions.TrimEntries).Skip(1)).Distinct(StringComparer.Ordinal);
 
     /// <summary>
@@ -46,9 +46,9 @@ internal static class GuardTable
         .. letters[0] is 'P' or 'V' or 'W' or 'T' ? [] : (string[])["write"],
     ]));
 
-    private static IEnumerable<string> ReadRows()
+    public static IEnumerable<string> ReadRows(string table = "guards.txt")
     {
-        using var file = new StreamReader(typeof(GuardTable).Assembly.GetManifestResourceStream("guards.txt")!);
+        using var file = new StreamReader(typeof(GuardTable).Assembly.GetManifestResourceStream(table)!);
         return file.ReadToEnd().Replace(",\n  ", ", ", StringComparison.Ordinal).Split('\n')
             .Where(line => line is not ("" or ['#', ..]));
     }
@@ -60,7 +60,7 @@ internal static class GuardTable
             .DistinctBy(one => one.Case.Text, StringComparer.Ordinal).OrderBy(one => one.Index).Select(one => one.Case),
     ];
 
-    private static GuardCase Create(string[] words)
+    public static GuardCase Create(string[] words)
     {
         var text = string.Join(' ', words[1..]).Replace(" ,", ",", StringComparison.Ordinal);
         var steps = text.Split(", ");

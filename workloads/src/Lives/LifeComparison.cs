@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives.Review;
 
@@ -46,6 +47,8 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     public bool MayOverrun { get; init; }
 
     public IReadOnlyList<GuardCase> Guards { get; init; } = [];
+
+    public FeatureLives Features { get; init; } = new(FeatureSurvey.Empty);
 
     /// <summary>
     /// The time for which the guard cases may overrun, if not all of them are required; otherwise null.
@@ -99,7 +102,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         }
 
         await _replays.SettleAsync(lanes[0], stop);
-        var summary = Summarize(empty);
+        var summary = _replays.Broken == 0 ? Features.AddTo(Summarize(empty)) : Summarize(empty);
         Log?.End(summary);
         return report.AddTo(summary);
 
@@ -244,6 +247,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         lock (_taken)
         {
             _steps += trials.Count;
+            trials.ForEach(trial => Features.Add(trial.Life, trial.Candidate));
             _equal += passed.Count(trial => !trial.Differs);
             _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
             _longest = Math.Max(_longest, trials[^1].Life.Depth);

@@ -29,6 +29,7 @@ internal static class LifeSteps
 
     /// <exception cref="FormatException">There is no such step.</exception>
     public static LifeStep Find(string name) => All.FirstOrDefault(step => step.Name == name)
+        ?? FeatureSteps.Parse(name)
         ?? GuardSteps.Parse(name) ?? throw new FormatException(LifeSyntax.DescribeUnknownStep(
             name,
             [.. All.Select(step => step.Name).Except(Life.AllWorlds, StringComparer.Ordinal), .. GuardTable.Steps]));

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
@@ -51,7 +52,7 @@ internal sealed class NodeStarts(StepContext step)
         if (precedesLeader && step.Subject.IsRunning)
         {
             await Task.WhenAll(step.Nodes.SkipLast(1).Select((node, at) => node.StartAsync(
-                LifeState.RaiseIndex(state.Images[at]), step.Table.Usual, precedesLeader: at > 0, step.Stop)));
+                LifeState.RaiseIndex(state.Images[at]), ChooseLeaderFlags(), precedesLeader: at > 0, step.Stop)));
         }
 
         if (!step.Life.IsPair)
@@ -81,6 +82,13 @@ internal sealed class NodeStarts(StepContext step)
             throw;
         }
     }
+
+    /// <summary>Returns the flags of the nodes besides the subject, which get the next KEK together with it.</summary>
+    public StartChange ChooseLeaderFlags() => step.Table.Usual with
+    {
+        Keks = step.Life.ListPrefixes().Select(life => life.Step.Start?.Change.Keks)
+            .LastOrDefault(keks => keks is KekFiles.Both or KekFiles.Next),
+    };
 
     public async Task PromoteAsync()
     {
@@ -119,7 +127,8 @@ internal sealed class NodeStarts(StepContext step)
         ({ Abilities.RotatesOnStartup: false }, { RotatesOnStartup: true }) => step.Life.Step.Name,
         ({ KeyService: not null }, { Assignment: ['k', 'e', 'k', ..] }) => "a KEK file",
         (_, { MaxFileSize: not null }) when step.Subject.LocalSidecar is null => "a limit of file sizes",
-        _ => step.Life.Step.Start?.Change.Arguments.FirstOrDefault(flag => !step.Cluster.Flags.Contains(flag[2..])),
+        _ => step.Life.Step.Start?.Change.Arguments.Select(flag => flag.Split('=')[0])
+            .FirstOrDefault(flag => !step.Cluster.Flags.Contains(flag[2..])),
     };
 
     private StartChange ChooseFlags(ClusterStep.Restart start)

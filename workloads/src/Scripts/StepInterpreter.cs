@@ -21,6 +21,7 @@ internal sealed class StepInterpreter(StepContext step)
 
     private readonly NodeStarts _starts = new(step);
     private readonly KeyCalls _calls = new(step);
+    private readonly FeatureActions _features = new(step);
 
     /// <exception cref="GrpcException">The node refuses a call that the step needs.</exception>
     /// <exception cref="ClusterException">A row of a table fails.</exception>
@@ -40,7 +41,14 @@ internal sealed class StepInterpreter(StepContext step)
         Lead lead => TryAsync(new ReadTraps(step).LeadAsync(lead.During)),
         Join join => _starts.JoinAsync(join),
         Snapshot => SnapshotAsync(),
-        Rewrite => RewriteAsync(),
+        Rewrite => _features.RewriteAsync(step.Subject),
+        FeatureStep.RewriteLeader => _features.RewriteAsync(step.Leader),
+        FeatureStep.BeginRewrite => _features.BeginRewriteAsync(),
+        FeatureStep.ResumeRewrite resume => _features.ResumeRewriteAsync(resume.Inner),
+        FeatureStep.Prepared prepared => _features.RetireAsync(prepared.Retirement),
+        FeatureStep.Spend => _features.SpendAsync(),
+        FeatureStep.Resync => new ToolActions(step).ResyncAsync(),
+        FeatureStep.VerifyBackup verify => new ToolActions(step).VerifyBackupAsync(verify.Edit),
         Fill => FillAsync(),
         KeyCall call => _calls.SendAsync(call),
         ClusterStep.Repeat => _calls.RepeatAsync(),
@@ -134,13 +142,6 @@ internal sealed class StepInterpreter(StepContext step)
         async Task<bool> HasSnapshotAsync(ScriptedNode node) =>
             await DataFile.FindSnapshotIndexAsync(node.Node, step.Stop) > before;
     }
-
-    private Task RewriteAsync() => step.WaitAsync(async () =>
-    {
-        var reply = await step.Scripted.Operations(step.Subject).RewriteAsync(rate: 0, step.Timeout, step.Stop);
-        step.Outcome.Add(LifeOutcome.Answer, reply.Error is "" ? [] : [ErrorSignature.Of(reply.Error)]);
-        return reply.Finished || reply.Error is not "" ? null : "the rewrite does not finish";
-    });
 
     private async Task FillAsync()
     {

@@ -15,6 +15,7 @@ internal static class LifeViolations
     public const string ClearEntry = "cleartext-entry", LostWrite = "lost-write", ChangedTwice = "changed-twice";
     public const string ClearStore = "cleartext-in-store", ClearLog = "cleartext-in-log";
     public const string StorageNonce = "storage-nonce-reused", RaftNonce = "raft-nonce-reused";
+    public const string BudgetExceeded = "budget-exceeded", BackupMisjudged = "backup-misjudged";
 
     private static readonly FindingKind[] OfKeyOperations =
     [
@@ -43,6 +44,8 @@ internal static class LifeViolations
         (PeerStops, "the other, undamaged node exits or refuses to start"),
         (NotServing, "an undamaged node does not serve"),
         (ChangedTwice, "two overlapping calls both say that they made one change"),
+        (BudgetExceeded, "writes are accepted beyond 90 % of a key's budget"),
+        (BackupMisjudged, "a whole backup is rejected, or an encrypted one without its sidecar passes"),
     ];
 
     public static (string Kind, string Detail) Split(string violation) =>
@@ -54,6 +57,8 @@ internal static class LifeViolations
     /// <summary>Says what should have held instead.</summary>
     public static string DescribeExpected(string violation) => Split(violation).Kind switch
     {
+        BudgetExceeded => "writes are refused until a rotation",
+        BackupMisjudged => "a backup passes if it can be restored",
         KeyOnDisk => "keys are only stored wrapped",
         ChangedTwice => "at most one of two overlapping calls says that it made a change",
         ClearEntry => "every entry after the raft cutover is encrypted",

@@ -3,6 +3,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Jobs.Shrinking;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -42,18 +43,22 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
         if (!order.ComparesAnswers || order.Kind.AnswersBase(order) is not null)
             return null;
         var subject = order.Subjects[0];
-        var asked = _answers.Read(
-            parsed, subject.Requests, subject.Node, order.Against?.Node, subject.SetupFor(scenario: null));
+        var asked = ReadRequest(parsed, subject, order.Against);
         return !asked.Settings.Unencrypted && AnswersStage.Choose(order, asked with { Tables = [] }) is { } chosen
             ? new AnswersStage(chosen)
             : null;
     }
 
+    private TwinRequest ReadRequest(ParseResult parsed, CampaignSubject subject, BaseBuild? against) =>
+        _answers.Read(parsed, subject.Requests, subject.Node, against?.Node, subject.SetupFor(scenario: null)) with
+        {
+            Features = subject.Support?.Profile.Features,
+        };
+
     private AnswersStage? ReadAnswers(ParseResult parsed, CampaignOrder order)
     {
         var (subject, files) = (order.Subjects[0], order.Subjects[0].Requests);
-        var asked = _answers.Read(
-            parsed, files, subject.Node, order.Kind.AnswersBase(order)?.Node, subject.SetupFor(scenario: null));
+        var asked = ReadRequest(parsed, subject, order.Kind.AnswersBase(order));
         if (AnswersStage.Choose(order, asked) is { } chosen)
             return order.ComparesAnswers ? new AnswersStage(chosen) : null;
         var isAsked = _answers.All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option))

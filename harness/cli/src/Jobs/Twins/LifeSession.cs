@@ -1,9 +1,12 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Runs;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Lives.Review;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -49,6 +52,7 @@ internal static class LifeSession
             return empty with { NotCompared = [$"{LifeChange.Protocol}: they need the encryption flags"] };
         using var disks = TemporaryFolder.Create("lives");
 
+        var features = new FeatureLives(request.Features ?? await SurveyAsync(request, $"{disks.Path}/probe", stop));
         var lanes = Enumerable.Range(1, CountLanes(request, print)).Select(lane => new LifeLane(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
@@ -62,7 +66,12 @@ internal static class LifeSession
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,
-            Guards = [.. GuardTable.Cases.Where(one => !one.Life.HasVoters && (request.SendsAll || !one.IsNightly))],
+            Features = features,
+            Guards =
+            [
+                .. features.Cases,
+                .. GuardTable.Cases.Where(one => !one.Life.HasVoters && (request.SendsAll || !one.IsNightly)),
+            ],
             GuardTime = request.GuardTime,
             Log = log,
             Approvals = approvals,
@@ -79,6 +88,17 @@ internal static class LifeSession
         {
             await Task.WhenAll(lanes.Select(lane => lane.DisposeAsync().AsTask()));
         }
+    }
+
+    private static async Task<FeatureSurvey> SurveyAsync(TwinRequest request, string folder, CancellationToken stop)
+    {
+        var settings = request.Settings;
+        await using var cluster =
+            await BenchCluster.CreateAsync(request.Node, 1, settings.Tuning, settings.Defect, folder, stop);
+
+        // The lives report a node that does not start.
+        await cluster.StartAsync(stop);
+        return (await NodeProbe.SurveyAsync(cluster, new ClusterControl(cluster, TimeProvider.System), stop)).Features;
     }
 
     private static int CountLanes(TwinRequest request, Action<string> print)

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -49,6 +50,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     /// <summary>Whether the comparison ends once its minimum and the admin calls are sent.</summary>
     public bool EndsAtMinimum { get; init; }
+
+    /// <summary>The candidate's features; null if it has yet to be probed.</summary>
+    public FeatureSurvey? Features { get; init; }
 
     /// <summary>The cache folder for the base build's responses; null for no caching.</summary>
     public string? BaseFolder { get; init; }
