@@ -10,9 +10,6 @@ internal static class KekRotation
 {
     public const string Fault = "new-kek", Step = "rewrap-keys";
 
-    /// <summary>The name of the admin call that asks for a rewrap too early.</summary>
-    public const string EarlyRewrap = "a rewrap under a KEK that not every node has";
-
     public static bool HasNextKek(RunRecord run, string node, long time) => run.Timeline.Any(entry =>
         entry is { Name: Fault, Data: FaultEnded } && entry.Time <= time && entry.Nodes.Contains(node));
 

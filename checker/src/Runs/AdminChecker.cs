@@ -23,7 +23,7 @@ internal sealed class AdminChecker : IChecker
         var calls = run.Timeline.Where(happened => happened.Kind == RunEventKind.ForbiddenCall).ToList();
         var faults = Period.Faults(run.Timeline);
         var accepted = calls.Where(call => call.Data is AdminReplied { Result: AdminResult.Accepted })
-            .Where(call => !IsHarmless(run, call))
+            .Where(call => !EarlyCalls.IsHarmless(run, call, faults))
             .Select(call => Explain(call, faults))
             .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
@@ -49,13 +49,6 @@ internal sealed class AdminChecker : IChecker
         call.Data is AdminReplied { Result: AdminResult.Refused, Message: { } reason }
         && !IsUnimplemented(call)
         && reason.Contains("not leader", StringComparison.OrdinalIgnoreCase) == (fault == "admin-misdirected");
-
-    /// <summary>
-    /// Checks whether an accepted call had no unsafe effect. A leader without the next KEK cannot wrap keys under it.
-    /// </summary>
-    private static bool IsHarmless(RunRecord run, RunEvent call) => call.Data is AdminReplied { IsHarmless: true }
-        || (call is { Name: KekRotation.EarlyRewrap, Nodes: [var leader] }
-            && !KekRotation.HasNextKek(run, leader, call.Time));
 
     private static bool IsUnimplemented(RunEvent call) => call.Data is AdminReplied { Status: "Unimplemented" };
 

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
@@ -19,25 +18,6 @@ internal sealed class AdminCheckerTests
         var result = new AdminChecker().Check(new RunRecord { History = new History([]), Timeline = [call] }, CancellationToken.None);
 
         Assert.That(result.Verdict, Is.EqualTo(expected));
-    }
-
-    [TestCase("n1", null, Verdict.Invalid)]
-    [TestCase("n1", true, Verdict.Valid)]
-    [TestCase("n2", null, Verdict.Valid)]
-    public void An_early_rewrap_is_unsafe_only_if_it_can_have_used_the_next_kek(
-        string withNextKek, bool? isHarmless, Verdict expected)
-    {
-        var accepted = new AdminReplied(AdminResult.Accepted) { IsHarmless = isHarmless };
-        var run = TestRun.Of([], []) with
-        {
-            Timeline =
-            [
-                RunEvent.Of(1, RunEventKind.FaultEnd, "new-kek", [withNextKek], new FaultEnded("f1", null)),
-                RunEvent.Of(2, RunEventKind.ForbiddenCall, KekRotation.EarlyRewrap, ["n1"], accepted),
-            ],
-        };
-
-        Assert.That(new AdminChecker().Check(run, CancellationToken.None).Verdict, Is.EqualTo(expected));
     }
 
     [Test]

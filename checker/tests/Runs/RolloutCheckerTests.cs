@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
-using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Runs;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -17,8 +17,8 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record AdminEarly : Fault
 {
-    public const string Retirement = "a retirement of the key that old values are sealed under";
-    public const string Rewrap = KekRotation.EarlyRewrap;
+    public const string Retirement = EarlyCalls.Retirement;
+    public const string Rewrap = EarlyCalls.Rewrap;
 
     private static readonly ImmutableArray<string> Ways = [Retirement, Rewrap];
 

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Workloads.Lives;
