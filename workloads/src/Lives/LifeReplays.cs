@@ -26,7 +26,7 @@ internal sealed class LifeReplays(
     /// <summary>The entries and items that need no further replay.</summary>
     private readonly ConcurrentDictionary<(string Entry, string? Item), bool> _repeated = [];
 
-    /// <summary>Is called with each failure, once it is confirmed and shrunk.</summary>
+    /// <summary>Is called with each failure when it is confirmed, and again when it is shrunk and drawn.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
     /// <summary>The number of confirmed failures that no approval can allow.</summary>
@@ -191,6 +191,8 @@ internal sealed class LifeReplays(
         // A later life may still show that the refused input harms the base.
         var label = isBroken ? "FAILED" : failure.MayBeSafer ? "changed" : "REVIEW";
         progress($"{label} after {change.Life}: {ChangeText.Describe(change).Cause[LifeChange.Label("").Length..]}");
+        if (!failure.MayBeSafer)
+            Proven?.Invoke(report.Illustrate(change) with { IsProvisional = true });
         var life = change.IsViolation ? await ShrinkAsync(change, lane, stop) : change.Life;
         foreach (var step in isBroken || _confirmed.Count <= MaxPictures ? life.ListPrefixes() : [])
             await RunAsync(step, TrialKind.Example, lane, stop);

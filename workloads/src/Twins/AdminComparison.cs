@@ -23,7 +23,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private static readonly Request Pause = new(Request.Sleep, "1500");
 
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(90), MaxShrinking = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(60), MaxShrinking = TimeSpan.FromMinutes(2);
 
     private readonly TwinLedger _ledger = new([table]);
     private readonly List<(Suspect Suspect, TwinDifference Difference)> _found = [];
@@ -34,7 +34,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// <summary>The first rows of the clusters that neither build can set up.</summary>
     private readonly HashSet<string> _unusable = new(StringComparer.Ordinal);
 
-    private TimeSpan _shrinking;
+    /// <summary>The place of each replayed difference among those found, and a replay that shows it.</summary>
+    private readonly List<(int At, Suspect Replayed)> _unshrunk = [];
 
     public DifferenceJudge Judge { get; init; } = new();
 
@@ -70,6 +71,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             reached += lifecycle.IsOptional ? 0 : trial.Comparable;
         }
 
+        await ShrinkAllAsync(stop);
         await Judge.ReplayExitsAsync(pair, stop);
         if (late > 0)
             _ledger.Omit($"admin: {late} of {lifecycles.Count} clusters, for lack of time");
@@ -279,31 +281,57 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
                 var tally = one.Tally.Add(isHit, Varies(one.Suspect, replay, places[one.Suspect.At]));
                 return (one.Suspect, tally, isHit ? replay : one.Shown);
             });
-        }
+            foreach (var (suspect, _, trial) in all.Where(
+                one => Decide(one.Suspect, one.Tally) == Ruling.Fails && !IsFound(one.Suspect)))
+                await AddProvenAsync(suspect, trial, places[suspect.At], stop);
 
-        foreach (var (suspect, _, trial) in all.Where(
-            one => Decide(one.Suspect, one.Tally) == Ruling.Fails && !IsFound(one.Suspect)))
-        {
-            var at = places[suspect.At];
-            var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
-            var replayed = new Suspect(trial with { Sequence = trial.Sequence.Take(at + 1) }, at);
-            if (EndsCandidate(suspect))
-                Judge.Proven?.Invoke(Judge.Describe(replayed with { Opinion = judged.Opinion }, again: null));
-            var shrunk = await ShrinkAsync(replayed, stop);
-
-            // Shrinking is time-limited, so the approval line comes from the unshrunk lifecycle to stay stable.
-            var (whole, shown) = (Judge.Describe(judged, trial.Candidate[at]), Judge.Describe(shrunk, again: null));
-            _found.Add((suspect, shown with
-            {
-                Requests = [.. PasteText.Format(shrunk.Sequence.Without(row => row == Pause))],
-                Wrong = whole.Wrong,
-                Items = whole.Items,
-                Approval = whole.Approval,
-            }));
+            // What is proven has been announced, so later replays cannot take it back.
+            all.RemoveAll(one => Decide(one.Suspect, one.Tally) == Ruling.Fails);
         }
 
         return [.. all.Where(one => Decide(one.Suspect, one.Tally) == Ruling.Unknown).Select(one => one.Suspect)
             .Where(one => Judge.Fails(Judge.Describe(one, again: null)))];
+    }
+
+    /// <param name="at">The place of the suspect's request in the replay.</param>
+    private async Task AddProvenAsync(Suspect suspect, Trial replay, int at, CancellationToken stop)
+    {
+        var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
+        var replayed = new Suspect(replay with { Sequence = replay.Sequence.Take(at + 1) }, at);
+
+        // Shrinking is time-limited, so the approval line comes from the unshrunk lifecycle to stay stable.
+        var difference = Show(Judge.Describe(judged, replay.Candidate[at]), replayed);
+        _unshrunk.Add((_found.Count, replayed));
+        _found.Add((suspect, difference));
+        if (Judge.Fails(difference))
+            Judge.Proven?.Invoke(difference);
+    }
+
+    /// <summary>Describes a difference by another example, and keeps how it was judged.</summary>
+    private TwinDifference Show(TwinDifference whole, Suspect example) => Judge.Describe(example, again: null) with
+    {
+        Requests = [.. PasteText.Format(example.Sequence.Without(row => row == Pause))],
+        Wrong = whole.Wrong,
+        Items = whole.Items,
+        Approval = whole.Approval,
+    };
+
+    /// <summary>Shrinks one example of each change. That comes last, so that it delays no other proof.</summary>
+    private async Task ShrinkAllAsync(CancellationToken stop)
+    {
+        var (began, lines) = (time.GetTimestamp(), new List<ApprovalLine>());
+        foreach (var (at, replayed) in _unshrunk)
+        {
+            var (suspect, whole) = _found[at];
+            if (whole.Line is { } line && lines.Exists(line.IsSameChange))
+                continue;
+            lines.AddRange(whole.Line is { } own ? [own] : []);
+            var left = MaxShrinking - time.GetElapsedTime(began);
+            var shrunk = await ShrinkAsync(replayed, left < ShrinkLimit ? left : ShrinkLimit, stop);
+            _found[at] = (suspect, Show(whole, shrunk));
+            if (Judge.Fails(whole))
+                Judge.Proven?.Invoke(_found[at].Difference);
+        }
     }
 
     /// <summary>Replays of an exit are slow, and only a listed bug ends an unchanged node by chance.</summary>
@@ -318,7 +346,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// Removes requests that the difference does not need. Each attempt starts new clusters, so the likeliest
     /// reductions come first.
     /// </summary>
-    private async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
+    private async Task<Suspect> ShrinkAsync(Suspect suspect, TimeSpan limit, CancellationToken stop)
     {
         var (began, original) = (time.GetTimestamp(), suspect);
         await TryAsync((_, _) => false);
@@ -326,7 +354,6 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         await TryAsync((row, _) => !AdminRow.IsCall(row) || row.Operation.Contains("Admin.", StringComparison.Ordinal));
         foreach (var stays in Shrinking.ListTries(() => ListMiddle().Count))
             await TryAsync((_, at) => stays(at));
-        _shrinking += time.GetElapsedTime(began);
         return suspect;
 
         List<Request> ListMiddle() => [.. suspect.Sequence.Requests.Skip(1).SkipLast(1).Where(row => row != Pause)];
@@ -334,8 +361,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         async Task TryAsync(Func<Request, int, bool> stays)
         {
             var (rows, kept) = (suspect.Sequence.Requests, ListMiddle().Where(stays).ToList());
-            if (kept.Count == ListMiddle().Count
-                || time.GetElapsedTime(began) > ShrinkLimit || _shrinking > MaxShrinking)
+            if (kept.Count == ListMiddle().Count || time.GetElapsedTime(began) > limit)
                 return;
             Progress($"admin: shrinking {original.Symptom}; trying {kept.Count + 2} rows");
             var fewer = suspect.Sequence with { Requests = [rows[0], .. kept, Pause, rows[^1]] };

@@ -28,7 +28,7 @@ internal sealed class DifferenceJudge
     /// <summary>Whether a line of the approved changes covers a difference, so that it needs no replay.</summary>
     public Predicate<TwinDifference> IsApproved { get; init; } = _ => false;
 
-    /// <summary>A callback for the first failure that replays confirm, invoked on any thread.</summary>
+    /// <summary>Receives failures as they are confirmed, on any thread, and may get each again later.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
     /// <summary>Shows a line about something that cannot be compared.</summary>

@@ -33,6 +33,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     private readonly List<Suspect> _firstExamples = [], _reported = [], _shrunk = [];
 
     private int _failures;
+    private bool _hasAnnounced;
 
     public bool IsWriter(Request request) => _firstExamples.Exists(one => one.Writer == request.Operation);
 
@@ -182,14 +183,19 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     private async Task ReportAsync(Suspect suspect, CancellationToken stop)
     {
         _reported.Add(suspect);
-        if (!judge.Fails(judge.Describe(suspect, again: null)) || ++_failures > 1 || judge.Proven is not { } announce)
+        if (!judge.Fails(judge.Describe(suspect, again: null)))
+            return;
+        _failures++;
+        if (_hasAnnounced || judge.Proven is not { } announce)
             return;
         var isLost = suspect.Actual.IsLost;
         if (await pair.ReplayAsync(suspect, CountHits(suspect), stop) != ReplayResult.Repeated)
             return;
         var again = isLost ? null : await pair.SendAsync(suspect.Sequence, stop);
-        if (judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At)) is var one && judge.Fails(one))
-            announce(one);
+        var difference = judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At));
+        _hasAnnounced = judge.Fails(difference);
+        if (_hasAnnounced)
+            announce(difference);
     }
 
     private async Task<ReplayResult> ReplayAsync(Suspect suspect, CancellationToken stop)

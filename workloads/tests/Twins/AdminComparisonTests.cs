@@ -134,13 +134,26 @@ internal sealed class AdminComparisonTests
     [TestCase("out of range", ExpectedResult = 6)]
     public async Task<int> An_exit_is_announced_before_it_is_shrunk_and_sooner_if_it_is_unlisted(string error)
     {
-        var (candidate, clusters) = (new KeyStore { HangsOn = "Keys.Rotate", Exit = NodeError.Of(error) }, 0);
+        var candidate = new KeyStore { HangsOn = "Keys.Rotate", Exit = NodeError.Of(error) };
+        var clusters = new List<int>();
 
         var report =
-            await CompareAsync(new(), candidate, sendsStarts: true, proven: _ => clusters = candidate.Clusters);
+            await CompareAsync(new(), candidate, sendsStarts: true, proven: _ => clusters.Add(candidate.Clusters));
 
         Assert.That(report.NotCompared, Has.One.EndsWith("for lack of time"));
-        return clusters;
+        return clusters[0];
+    }
+
+    [Test]
+    public async Task A_changed_reply_is_announced_when_it_is_proven_and_again_when_it_is_shrunk()
+    {
+        var (candidate, proven) = (new KeyStore { CountsRefusals = true }, new List<(int Clusters, string? Line)>());
+
+        var report =
+            await CompareAsync(new(), candidate, proven: one => proven.Add((candidate.Clusters, one.Approval)));
+
+        Assert.That(proven.Select(one => one.Line), Has.Exactly(2).EqualTo(report.Differences.Single().Approval));
+        Assert.That(proven[0].Clusters, Is.LessThan(candidate.Clusters / 2));
     }
 
     private static async Task<StoredAnswers> StoreAsync(KeyStore baseline)

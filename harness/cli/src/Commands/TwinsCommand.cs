@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -118,7 +119,21 @@ internal sealed class TwinsCommand
         if (parsed.GetValue(_image) is { } image)
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, parsed.GetValue(_binary), image), stop);
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
-        var report = await TwinSession.RunAsync(request, folder, output, stop);
+        output = TextWriter.Synchronized(output);
+        var proven = new ProvenFailures(request, folder, output);
+        TwinReport report;
+        try
+        {
+            report = await TwinSession.RunAsync(request with { Proven = proven.Add }, folder, output, stop);
+        }
+        catch (OperationCanceledException)
+            when (stop.IsCancellationRequested && proven.Report.Verdict == Verdict.Invalid)
+        {
+            report = proven.Report;
+            var details = ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName));
+            await output.WriteLineAsync($"\nInterrupted, so more may have changed. Details: {details}");
+        }
+
         await output.WriteLineAsync(report.FormatHeadline());
         return ExitCode.Of(report.Verdict);
     }

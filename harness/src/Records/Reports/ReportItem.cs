@@ -15,6 +15,8 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
 
     public string? Id { get; init; }
 
+    public Urgency Urgency { get; init; } = Urgency.Reply;
+
     /// <summary>The shortest requests or steps that show the failure.</summary>
     public ImmutableArray<string> Steps { get; init; } = [];
 

@@ -79,6 +79,10 @@ internal sealed record TwinDifference(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfLife { get; init; }
 
+    /// <summary>Whether it is announced again, usually within seconds, with its shortest life and a picture.</summary>
+    [JsonIgnore]
+    public bool IsProvisional { get; init; }
+
     /// <summary>The steps of a life with a violation, as a known issue lists them.</summary>
     public string? Life { get; init; }
 

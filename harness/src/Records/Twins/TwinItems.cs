@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -19,6 +20,19 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
             WrongCommands = [.. bug.Select(DifferenceGroups.FindWrongCommand).OfType<string>()],
         }),
     ];
+
+    /// <summary>
+    /// Ranks a failure. Without a violation, only an edited row that is served, an exit and a hang have no approval.
+    /// </summary>
+    private static Urgency Rank(TwinDifference difference) => difference switch
+    {
+        { Violation: { } one } when LifeViolations.Rank(one) < LifeViolations.Rank(LifeViolations.Stops) =>
+            Urgency.Data,
+        { Violation: { } one } when LifeViolations.Rank(one) <= LifeViolations.Rank(LifeViolations.NotServing) =>
+            Urgency.Outage,
+        { Violation: null, Approval: null, Returns: null } => difference.IsOfLife ? Urgency.Data : Urgency.Outage,
+        _ => Urgency.Reply,
+    };
 
     private static string? Explain(Direction? direction) => direction switch
     {
@@ -47,6 +61,7 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
         var label = fails && difference.Returns is not null ? "failed" : report.Label(difference);
         return new(label, text, fails ? Tone.Bad : Tone.Warning)
         {
+            Urgency = label == ReportItem.Review ? Urgency.Expected : Rank(difference),
             Steps = difference.Requests,
             Diagram = LifeDiagram.Create(difference, report),
             Contrast = Compare(difference),

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -50,6 +51,32 @@ internal sealed class TwinItemsTests
         Assert.That(reports.Select(text => text.Split("writer is not registered").Length - 1), Is.All.EqualTo(1));
         Assert.That(reports, Has.None.Match(@"(base|clear)\W+none"));
         Assert.That(reports[2..4], Has.None.Contains("<script"));
+    }
+
+    [TestCase("cleartext", ExpectedResult = "run life reply")]
+    [TestCase("stale-read", ExpectedResult = "life reply run")]
+    public string Every_report_puts_exposed_data_before_an_outage_and_that_before_a_reply(string mechanism)
+    {
+        using var folder = new TestFolder();
+        var stall = LifeSample.Create(hasBase: true).Differences[0] with { Violation = LifeViolations.NotServing };
+        Report(Set, stall).Write(folder.Path);
+        var run = CampaignSample.Run("random");
+        var outcome = CampaignSample.Outcome(run, Verdict.Invalid) with
+        {
+            Judgement = CampaignSample.Judgement(Verdict.Invalid, "seen in the run", mechanism),
+        };
+        var result = new CampaignResult(new("pull-request", false, [run]), [outcome])
+            .WithComparisons(new CampaignFolder(folder.Path, IsResumed: false));
+        using var junit = new MemoryStream();
+        JUnitReport.Write(result, junit);
+        string[] reports =
+            [MarkdownSummary.Of(result), CampaignPage.Format(result), Encoding.UTF8.GetString(junit.ToArray())];
+
+        var failures = new[] { ("run", "seen in the run"), ("life", "writer is not registered"), ("reply", "SET k v") };
+        return reports
+            .Select(text => failures.OrderBy(one => text.IndexOf(one.Item2, StringComparison.Ordinal)))
+            .Select(sorted => string.Join(' ', sorted.Select(one => one.Item1)))
+            .Distinct(StringComparer.Ordinal).Single();
     }
 
     [TestCase(true, ExpectedResult = "base, candidate: 3. kill and restart n2, first difference")]
@@ -115,7 +142,7 @@ internal sealed class TwinItemsTests
         var copied = (AnswersResult)AnswersResult.Read(shard.FullName)!.CopyFiles(merged.FullName);
 
         Assert.That(merged.GetFiles().Select(file => file.Name), Is.EquivalentTo(["twins-repro-1.txt", "twins.json"]));
-        Assert.That(copied.ListFailures(null).Single().Command, Does.EndWith(folder.At("b/twins-repro-1.txt")));
+        Assert.That(new TwinItems(copied.Twins).List()[0].Command, Does.EndWith(folder.At("b/twins-repro-1.txt")));
     }
 
     [TestCase("[\"1\",\"-Inf\"]", "[\"1\",\"0\"]", ExpectedResult = "-Inf|0")]

@@ -41,6 +41,13 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
             return [.. _examples];
     }
 
+    /// <summary>Returns the last plain trial of a life; null if none showed anything.</summary>
+    public LifeTrial? FindTrial(Life life)
+    {
+        lock (_lock)
+            return _records.GetValueOrDefault($"{life}")?.Trials.FindLast(trial => trial.Kind != TrialKind.Rested);
+    }
+
     public void Add(LifeTrial trial)
     {
         var life = trial.Life;

@@ -39,8 +39,12 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
         var steps = shown.Life.ListPrefixes().Select(life => life.Depth == shown.Life.Depth
             ? shown.Trial
             : examples.FindLast(trial => $"{trial.Life}" == $"{life}")).ToList();
-        return ChangeText.Describe(shown) with
+        var first = FirstDifference.Describe(
+            steps.Zip(shown.Life.ListPrefixes(), (trial, life) => trial ?? findings.FindTrial(life)));
+        var described = ChangeText.Describe(shown);
+        return described with
         {
+            Evidence = first is null ? described.Evidence : [first, .. described.Evidence],
             Approval = change.Direction == Direction.Broken ? null : $"{change.Line}",
             Frames = steps.Contains(null) ? [] : [.. steps.Select(trial => Draw(trial!))],
             EvidenceFolder = KeepFiles(shown.Trial),

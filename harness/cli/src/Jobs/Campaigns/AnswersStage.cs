@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
@@ -17,8 +16,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 {
-    private readonly Lock _recording = new();
-    private readonly HashSet<string> _printed = new(StringComparer.Ordinal);
+    /// <summary>How long <c>--fail-fast</c> waits for a proven life to be shrunk and drawn.</summary>
+    private static readonly TimeSpan DrawingLimit = TimeSpan.FromSeconds(10);
 
     public string Name => request.Tables is [] ? LivesResult.Name : "answers";
 
@@ -79,8 +78,10 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             folder = Directory.CreateDirectory(Path.Combine(folder, Name)).FullName;
 
         // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
-        var unfinished = request.BeginReport() with { Doubts = ["it was interrupted"] };
-        unfinished.Write(folder);
+        var proven = new ProvenFailures(request, folder, context.Output);
+        proven.Report.Write(folder);
+        using var drawing = new CancellationTokenSource();
+        drawing.Token.Register(() => context.HasFailed = true);
         try
         {
             context.Stop.ThrowIfCancellationRequested();
@@ -96,41 +97,24 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 Warnings = context.Output,
                 Progress = line => context.Activity = line,
             };
-            var report = await TwinSession.RunAsync(asked, folder, context.Details, context.Stop);
-            if (order.Kind.IsAboutChange)
-                PrintFailures(report, context.Output);
-            return report;
+            return await TwinSession.RunAsync(asked, folder, context.Details, context.Stop);
         }
         catch (Exception failure) when (failure
             is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException
             or DeadlineException)
         {
-            if (!context.Stop.IsCancellationRequested)
-                unfinished = unfinished with { Doubts = [ErrorLine.Of(failure.Message)] };
+            var unfinished = context.Stop.IsCancellationRequested
+                ? proven.Report
+                : proven.Report with { Doubts = [ErrorLine.Of(failure.Message)] };
             unfinished.Write(folder);
             return unfinished;
         }
 
         void Record(TwinDifference failure)
         {
-            lock (_recording)
-            {
-                unfinished = unfinished with { Differences = unfinished.Differences.Add(failure) };
-                unfinished = (request.Approved?.ApplyTo(unfinished) ?? unfinished).WriteReproductions(folder);
-                unfinished.Write(folder);
-                PrintFailures(unfinished, context.Output);
-            }
-
-            context.HasFailed |= EndsSearch(unfinished, order);
-        }
-    }
-
-    private void PrintFailures(TwinReport report, TextWriter output)
-    {
-        foreach (var item in new AnswersResult(report).ListFailures(request.Node).Where(one => _printed.Add(one.Text)))
-        {
-            foreach (var line in item.ListDetails().Prepend($"{item.Label.ToUpperInvariant()} {item.Text}"))
-                output.WriteLine(PrintableText.Of(line));
+            proven.Add(failure);
+            if (EndsSearch(proven.Report, order))
+                drawing.CancelAfter(failure.IsProvisional ? DrawingLimit : TimeSpan.Zero);
         }
     }
 }

@@ -35,6 +35,8 @@ internal sealed class TwinSession(
         // An earlier comparison's report must not be approved in place of an interrupted one.
         LifeLog.Clear(folder);
         (report with { Doubts = ["it was interrupted"] }).Write(folder);
+        foreach (var (name, text) in request.Inputs)
+            await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
         TableReader.AddExtendedSections(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
@@ -58,8 +60,6 @@ internal sealed class TwinSession(
         foreach (var line in report.ListDetails())
             await output.WriteLineAsync(line);
         report.Write(folder);
-        foreach (var (name, text) in request.Inputs)
-            await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
         await output.WriteLineAsync($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
         return report;
     }
@@ -93,10 +93,32 @@ internal sealed class TwinSession(
     }
 
     /// <summary>
-    /// Sends the core sections, which take seconds, then runs the lives, and then sends the other data requests. The
-    /// admin calls run beside them, since admin clusters mostly wait for starts and elections.
+    /// Starts with the lives, which find the most for their time. The core sections, which take seconds, and then the
+    /// admin calls run beside them, since admin clusters mostly wait for starts and elections. The other data requests
+    /// come last.
     /// </summary>
     private async Task<TwinReport> CompareAnswersAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var lives = new Lazy<Task<TwinReport>>(() =>
+            request.LivesDuration > TimeSpan.Zero ? RunLivesAsync(stored, end.Token) : Task.FromResult(empty));
+        if (LifeSession.LeavesRoom(request))
+            _ = lives.Value;
+        try
+        {
+            return await CompareRequestsAsync(empty, stored, lives, stop);
+        }
+        finally
+        {
+            // After an error, the lives must still remove their clusters.
+            await end.CancelAsync();
+            if (lives.IsValueCreated)
+                await ((Task)lives.Value).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task<TwinReport> CompareRequestsAsync(
+        TwinReport empty, StoredAnswers? stored, Lazy<Task<TwinReport>> startLives, CancellationToken stop)
     {
         var time = TimeProvider.System;
         await using var baseline = new RoutedTwin(
@@ -104,7 +126,7 @@ internal sealed class TwinSession(
         await using var candidate =
             new RoutedTwin(request.Node, TwinSetup.AdmitClients(request.Settings), Path.Combine(disks, "b"));
         var opening = Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
-        if (await ExplainFailedSetupAsync(opening, stored, stop) is { } failed)
+        if (await ExplainFailedSetupAsync(opening, startLives) is { } failed)
             return failed;
         var clusters = await opening;
         var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
@@ -128,13 +150,13 @@ internal sealed class TwinSession(
             Progress = Print,
         };
         var beginning = comparison.BeginAsync(empty, request.Duration, stop);
-        if (await ExplainFailedSetupAsync(beginning, stored, stop) is { } failedAgain)
+        if (await ExplainFailedSetupAsync(beginning, startLives) is { } failedAgain)
             return failedAgain;
         var sendRest = await beginning;
         var isBeside = LifeSession.LeavesRoom(request);
         if (isBeside)
             admin = CompareAdminAsync(empty, stored, request.LivesDuration + request.Duration, stop);
-        var lives = request.LivesDuration > TimeSpan.Zero ? RunLivesAsync(stored, stop) : Task.FromResult(empty);
+        var lives = startLives.Value;
         await ((Task)lives).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!isBeside && lives.IsCompletedSuccessfully)
             admin = CompareAdminAsync(empty, stored, request.Duration, stop);
@@ -152,19 +174,27 @@ internal sealed class TwinSession(
     /// If a cluster cannot be started or encrypted, at first or when it is replaced, runs the lives to find the step
     /// that broke. Returns their report if they prove a failure, and otherwise null.
     /// </summary>
-    private async Task<TwinReport?> ExplainFailedSetupAsync(Task opening, StoredAnswers? stored, CancellationToken stop)
+    private async Task<TwinReport?> ExplainFailedSetupAsync(Task opening, Lazy<Task<TwinReport>> startLives)
     {
         await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (opening.Exception?.InnerException is not ClusterException failure || request.LivesDuration == TimeSpan.Zero)
             return null;
-        var lives = await RunLivesAsync(stored, stop);
+        var lives = await startLives.Value;
         return lives.Differences.Any(lives.Fails)
             ? lives with { Doubts = lives.Doubts.Add(ErrorLine.Of(failure.Message)) }
             : null;
     }
 
-    private Task<TwinReport> RunLivesAsync(StoredAnswers? stored, CancellationToken stop) =>
-        LifeSession.RunAsync(request, folder, stored, Print, stop);
+    private async Task<TwinReport> RunLivesAsync(StoredAnswers? stored, CancellationToken stop) =>
+        Announce(await LifeSession.RunAsync(request, folder, stored, Print, stop));
+
+    /// <summary>Passes on the failures of a part that has ended, of which some are only proven by its end.</summary>
+    private TwinReport Announce(TwinReport part)
+    {
+        foreach (var failure in part.Differences.Where(one => judge.Fails(one)))
+            request.Proven?.Invoke(failure);
+        return part;
+    }
 
     private async Task<TwinReport> CompareAdminAsync(
         TwinReport empty, StoredAnswers? stored, TimeSpan duration, CancellationToken stop)
@@ -186,7 +216,7 @@ internal sealed class TwinSession(
             Logs = (baseline.Logs, candidate.Logs),
             Progress = Print,
         };
-        return await comparison.RunAsync(empty, duration, stop);
+        return Announce(await comparison.RunAsync(empty, duration, stop));
     }
 
     private void Print(string line)

@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -8,10 +10,18 @@ internal static class CauseProof
 {
     public static ReportItem Describe(Cause cause) => ReportItem.Problem(Verdict.Invalid, ShortText.Of(cause.What)) with
     {
+        Urgency = CauseIdentity.IsCovered(cause) ? Urgency.Expected : Rank(HarmOrder.HarmOf(cause, [])),
         Steps = cause.After is { } after ? [$"after {ShortText.Of(after)}"] : [],
         Contrast = new(cause.Expected, ShortText.Of(cause.Proof ?? cause.First.Message)),
         Evidence = [.. ListEvidence(cause).Select(ShortText.Of)],
         WrongCommands = FindWrongCommand(cause) is { } command ? [command] : [],
+    };
+
+    public static Urgency Rank(Harm harm) => harm switch
+    {
+        Harm.LosesData or Harm.ExposesData => Urgency.Data,
+        Harm.StopsNodes => Urgency.Outage,
+        _ => Urgency.Reply,
     };
 
     private static IEnumerable<string> ListEvidence(Cause cause)

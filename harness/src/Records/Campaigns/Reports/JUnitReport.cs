@@ -46,11 +46,30 @@ internal static class JUnitReport
             RequiredPromises(result),
             Completeness(result),
             Changes(result));
+        root.ReplaceNodes(SortByHarm(root.Elements(), result));
+
         // Not "skipped": some readers, as Jenkins' xUnit, refuse a file that has it here.
         foreach (var count in (string[])["tests", "failures", "errors"])
             root.SetAttributeValue(count, root.Elements().Sum(suite => (int)suite.Attribute(count)!));
         using var xml = XmlWriter.Create(stream, new XmlWriterSettings { Indent = true });
         root.Save(xml);
+    }
+
+    /// <summary>Puts the suites with failures first, in the order of the other reports.</summary>
+    private static List<XElement> SortByHarm(IEnumerable<XElement> suites, CampaignResult result)
+    {
+        var ofStages =
+            from stage in result.StageReports
+            from item in stage.Problems
+            where item.Tone == Tone.Bad
+            select (stage.Name, item.Urgency);
+        var ofRuns =
+            from outcome in result.Final
+            where outcome.Counted == Verdict.Invalid
+            from cause in outcome.Judgement?.Causes ?? []
+            select (Name: outcome.Run.Subject, CauseProof.Describe(cause).Urgency);
+        var failed = ofStages.Concat(ofRuns).OrderBy(one => one.Urgency).Select(one => one.Name).ToList();
+        return [.. suites.OrderBy(suite => failed.TakeWhile(name => name != (string?)suite.Attribute("name")).Count())];
     }
 
     /// <summary>

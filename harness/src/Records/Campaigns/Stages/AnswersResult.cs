@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -49,12 +48,4 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             : later;
 
     public IStageResult CopyFiles(string folder) => new AnswersResult(Twins.CopyReproductions(folder));
-
-    /// <summary>
-    /// Lists each failure's title and command, to announce it while the campaign runs. The conclusion has the rest.
-    /// </summary>
-    public IEnumerable<ReportItem> ListFailures(RunSubject? node) =>
-        from item in new TwinItems(Twins, node).List()
-        where item.Tone == Tone.Bad
-        select new ReportItem(item.Label, item.Text, item.Tone) { Command = item.Command };
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
@@ -24,7 +25,7 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
             Summary = bugs.Count == 0 || failed.Count > 0
                 ? null
                 : $"Fixed bugs: {bugs.Count - untested.Count} tested, and none is back{rest}.",
-            Problems = failed.Select(bug => bug.DescribeProblem()),
+            Problems = failed.Select(bug => bug.DescribeProblem() with { Urgency = Rank(bug) }),
             Sections = [new("fixed", "Fixed bugs", [.. bugs.Where(bug => !bug.Fails).Select(DescribeOther)])],
             Fields = [("fixed-bugs", bugs.Count == 0 ? null : bugs)],
         };
@@ -35,6 +36,10 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
         var all = ((FixedBugsResult)later).Sent.Concat(Sent).OrderBy(bug => bug.Verdict != Verdict.Invalid);
         return new FixedBugsResult([.. all.DistinctBy(bug => bug.Id, StringComparer.Ordinal)]);
     }
+
+    /// <summary>The harm of a user's own fixed bug is not stored, and is taken for the worst.</summary>
+    private static Urgency Rank(FixedBug bug) => CauseProof.Rank(
+        KnownIssueFile.ShippedIssues.FirstOrDefault(issue => issue.Id == bug.Id)?.MainHarm ?? Harm.LosesData);
 
     private static string? Name(string title, List<FixedBug> bugs) =>
         CampaignHeadline.List(title, bugs.ConvertAll(bug => bug.Id));

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>Lists a campaign's problems: failures first, then warnings and inconclusive results.</summary>
+/// <summary>Lists a campaign's problems: failures by their harm, then warnings and inconclusive results.</summary>
 internal static class CampaignProblems
 {
     public const string Warning = "warning";
@@ -35,7 +35,11 @@ internal static class CampaignProblems
                 .Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
         ];
         var bugs = Group([.. result.StageReports.SelectMany(stage => stage.Problems)], causes.Select(Describe));
-        return [.. bugs.Concat(others).OrderByDescending(item => item.Tone)];
+        return
+        [
+            .. bugs.Concat(others).OrderByDescending(item => item.Tone)
+                .ThenBy(item => item.Tone == Tone.Bad ? item.Urgency : default),
+        ];
     }
 
     /// <summary>Counts the new causes of the runs, without those that are symptoms of another failure.</summary>
