@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>
-/// Matches lifecycle test violations to known bugs, and recognizes outcomes that changed because a bug was fixed.
+/// Matches violations of lives to known bugs, and recognizes outcomes that changed because a bug was fixed.
 /// </summary>
 /// <param name="Open">The bugs that the candidate is expected to have.</param>
 /// <param name="Closed">The bugs that are marked as fixed.</param>

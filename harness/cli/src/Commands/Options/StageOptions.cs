@@ -36,7 +36,7 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
     }
 
     /// <summary>
-    /// Returns the node lifecycle test stage; null if not needed or included in the comparison with the base build.
+    /// Returns the stage of lives; null if not needed or included in the comparison with the base build.
     /// </summary>
     private AnswersStage? ReadLives(ParseResult parsed, CampaignOrder order)
     {

@@ -21,8 +21,15 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// </summary>
     public static readonly TimeSpan MinFullDuration = TimeSpan.FromMinutes(2);
 
-    /// <summary>The requests to send. Without any, only lives run, which need no base build.</summary>
+    /// <summary>The requests to send. They decide the <see cref="Scope"/>.</summary>
     public required IReadOnlyList<RequestTable> Tables { get; init; }
+
+    public ComparisonScope Scope => (Tables, Base) switch
+    {
+        ([], _) => ComparisonScope.Lives,
+        (_, null) => ComparisonScope.Encryption,
+        _ => ComparisonScope.Builds,
+    };
 
     /// <summary>The rows that users' files have added to the tables.</summary>
     public IReadOnlyList<RowOrigin> Added { get; init; } = [];
@@ -72,12 +79,13 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <inheritdoc cref="DifferenceJudge.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
 
-    /// <summary>The bugs whose fixes are being verified. Their lifecycle test outcomes may change.</summary>
+    /// <summary>The bugs whose fixes are being verified. Lives that show them may change.</summary>
     public IReadOnlyList<KnownIssue> Proved { get; init; } = [];
 
-    /// <summary>The time budget for node lifecycle tests, in addition to that of the requests; zero for none.</summary>
-    public TimeSpan LivesDuration => Tables is [] ? Duration
-        : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
+    /// <summary>The time budget for lives, in addition to that of the requests; zero for none.</summary>
+    public TimeSpan LivesDuration => Scope == ComparisonScope.Lives ? Duration
+        : Scope == ComparisonScope.Builds && Tables.Any(table => table.Protocol == RequestTable.Admin)
+            ? Duration * 2 / 3
         : TimeSpan.Zero;
 
     /// <inheritdoc cref="LifeComparison.MayOverrun"/>
@@ -92,7 +100,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     public TimeSpan ExpectedLivesDuration => LifeComparison.Estimate(LivesDuration, LivesMayOverrun, GuardTime);
 
     /// <summary>The time of lives and requests together, with the overtime that each usually takes.</summary>
-    public TimeSpan ExpectedDuration => Tables is []
+    public TimeSpan ExpectedDuration => Scope == ComparisonScope.Lives
         ? ExpectedLivesDuration
         : ExpectedLivesDuration + Duration + (SendsAll ? TwinComparison.MaxOvertime : TimeSpan.Zero);
 
@@ -124,7 +132,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     public PlanSettings BaselineSettings =>
         Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
 
-    public TwinReport BeginReport() => Base is null && Tables is not []
+    public TwinReport BeginReport() => Scope == ComparisonScope.Encryption
         ? new(TwinReport.Clear, "encrypted", Seed)
         : new(Names.Base, Names.Node, Seed)
         {

@@ -49,7 +49,7 @@ internal static class CataloguePages
         `elastickv-jepsen defects`, runs that defect in its scenario. `D-nn` and `H-nn` are explained in the
         [specification](encryption.md#14-defects-and-hazards).
 
-        A scenario has three nodes and the workload `registers`, unless its entry names others. If encryption
+        A scenario has three nodes, the workload `registers` and no faults, unless its entry names others. If encryption
         is optional, it also runs with `--no-encryption`.
 
         ## Expected in every scenario
@@ -90,7 +90,7 @@ internal static class CataloguePages
         if (fault.Has(FaultTraits.DrawnLast))
             yield return "Not in the gate.";
         if (fault.After is { } step)
-            yield return $"Only after `{step}`.";
+            yield return $"After `{step}`.";
         else if (fault.NeedsEncryption)
             yield return "Needs encryption.";
         if (fault.NeedsVolumes)
@@ -107,8 +107,15 @@ internal static class CataloguePages
     private static string FormatScenario(Scenario scenario)
     {
         var settings = scenario.PlanOf(seed: 0, ScenarioSetup.Usual).Settings;
-        var nodes = settings.Nodes == 3 ? "" : $"Nodes: {settings.Nodes}. ";
-        var workloads = settings.Workload == "registers" ? "" : $"Workloads: {Code(settings.Workload.Split(','))}. ";
+        string?[] setup =
+        [
+            settings.Nodes == 3 ? null : $"Nodes: {settings.Nodes}.",
+            settings.Workload == "registers" ? null : $"Workloads: {Code(settings.Workload.Split(','))}.",
+            settings.Faults.IsEmpty ? null : $"Faults: {Code(settings.Faults)}.",
+            scenario.NeedsEncryption ? null : "Encryption optional.",
+            scenario.Ids.IsEmpty ? null : $"Can show: {string.Join(", ", scenario.Ids)}.",
+        ];
+        var facts = string.Join(' ', setup.OfType<string>());
         string[] lines =
         [
             $"## {scenario.Name}",
@@ -116,9 +123,7 @@ internal static class CataloguePages
             scenario.Summary,
             "",
             .. ListExpectations(scenario),
-            $"- {nodes}{workloads}Faults: {(settings.Faults.IsEmpty ? "none" : Code(settings.Faults))}."
-                + (scenario.NeedsEncryption ? "" : " Encryption optional."),
-            .. scenario.Ids.IsEmpty ? [] : (string[])[$"- Can show: {string.Join(", ", scenario.Ids)}."],
+            .. facts is "" ? [] : (string[])[$"- {facts}"],
         ];
         return string.Join('\n', lines);
     }

@@ -24,7 +24,7 @@ internal static class FindingsPage
     private static string FormatSection(Harm harm, IEnumerable<IEnumerable<KnownIssue>> roots) => $"""
         ## Harm: {HarmOrder.Describe(harm)}
 
-        | id | harm, if other | takes | trigger | effect | look at | `repro` runs | seen |
+        | id | harm, if other | takes, besides requests | trigger | effect | look at | `repro` runs | seen |
         |---|---|---|---|---|---|---|---|
         {string.Join('\n', roots.SelectMany(same => same.Select((issue, place) => FormatRow(issue, harm, place))))}
         """;
@@ -39,7 +39,7 @@ internal static class FindingsPage
         [
             $"{issue.Id} <a id=\"{issue.Link.Split('#')[^1]}\"></a>",
             harms == HarmOrder.Describe(harm) ? "" : harms,
-            HarmOrder.Describe(issue.Needs),
+            issue.Needs == IssueNeeds.Requests ? "" : HarmOrder.Describe(issue.Needs),
             issue.Trigger,
             issue.Root is null ? issue.Effect : $"{issue.Effect} {root}.",
             string.Join(", ", issue.Source.Select(place => $"`{place.Split(' ')[0]}`"))
