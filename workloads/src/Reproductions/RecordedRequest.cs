@@ -68,7 +68,8 @@ internal sealed partial record RecordedRequest(long Wave, Operation Operation, O
         foreach (var wave in requests.GroupBy(request => request.Wave))
         {
             var (now, before) = (wave.First().Operation.Time / 1_000_000, waited);
-            waited = timers.Where(timer => timer.EndInRun <= now).Select(timer => timer.EndInReplay).Append(waited).Max();
+            waited = timers.Where(timer => timer.EndInRun <= now).Select(timer => timer.EndInReplay)
+                .Append(waited).Max();
             timers.AddRange(wave.SelectMany(one => one.Timers, (_, timer) => (now + timer, waited + timer + Slack)));
             yield return (
                 TimeSpan.FromMilliseconds(waited - before),

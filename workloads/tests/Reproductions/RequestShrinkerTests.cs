@@ -34,7 +34,7 @@ internal sealed class RequestShrinkerTests
 
     [Test]
     public async Task A_race_keeps_its_requests_at_the_same_moment() => Assert.That(
-        await ShrinkAsync(() => new Counters { Races = true }, Sought with { Subject = "INCR returns the wrong reply" }),
+        await ShrinkAsync(() => new() { Races = true }, Sought with { Subject = "INCR returns the wrong reply" }),
         Is.EqualTo(
         [
             "# client 1 of 2, at the same moment:", "INCR y7.a", "# client 2 of 2, at the same moment:", "INCR y7.a",

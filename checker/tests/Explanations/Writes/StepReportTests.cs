@@ -31,6 +31,18 @@ internal sealed class StepReportTests
         .Calls("command y [[SADD y.s m 1]]").Calls("command y [[SADD y.s n 1]]").Calls("read y [[SCARD y.s 1]]")
         .Check("redis", new WrongStepsExplanation { Steps = [step] }).After;
 
+    [TestCase(1, ExpectedResult = "new")]
+    [TestCase(2, ExpectedResult = "known")]
+    public string A_list_accepts_no_more_wrong_steps_than_its_limit(int limit)
+    {
+        var run = Set().Calls("read y [[EXISTS y.z 1]]").Calls("read y [[EXISTS y.z 1]]").ToRecord();
+        var checker = LoggedRun.CreateChecker("redis");
+        var entry = new WrongStepsExplanation { Steps = ["EXISTS *"], AtMost = limit };
+
+        return new SecondCheck(run, (_, corrected) => checker.Check(corrected, default))
+            .Apply(RunVerdict.Judge(run, [checker], default), [new("K-1", "K-1", [entry])], default).Labels();
+    }
+
     [Test]
     public void A_change_without_a_request_is_reported_once() => AssertSteps(
         Set().Entry(2, 3, Text("y.a", null)).Calls("read y [[GET y.a nil]]").Calls("read y [[GET y.a nil]]"),

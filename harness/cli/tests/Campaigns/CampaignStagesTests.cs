@@ -26,7 +26,7 @@ internal sealed class CampaignStagesTests
     [TestCase("gate --against /bin/false", "lives, answers, runs, repeats on the base, request files, cost")]
     [TestCase("gate --no-encryption", "runs, request files")]
     [TestCase("nightly --generator classic --budget 10m", "lives, answers, runs, request files")]
-    [TestCase("nightly --budget 10m --last-good /bin/false", "lives, answers, runs, request files, sorting of new causes")]
+    [TestCase("nightly --budget 5m --last-good /bin/false", "runs, request files, sorting of new causes")]
     [TestCase("soak --known-issues elastickv --drop-known U-70", "runs, request files")]
     public async Task Each_kind_and_shard_has_its_stages(string words, string stages) =>
         Assert.That(await PlanAsync(words.Split(' ')), Does.Contain($"\nstages: {stages}\n"));
@@ -40,7 +40,7 @@ internal sealed class CampaignStagesTests
     [Test]
     public void The_runs_of_a_nightly_leave_time_to_sort_the_causes_that_may_be_old()
     {
-        var subject = new CampaignSubject(new(Driver.Process, ""), MachineAbilities.OfContainers, new("process", "/new"));
+        var subject = new CampaignSubject(new(Driver.Process, ""), MachineAbilities.OfContainers, new("process", "a"));
         var order = CreateOrder("nightly") with { Budget = TimeSpan.FromMinutes(30), Jobs = 3, Subjects = [subject] };
         var sorting = order with { LastGood = new(new("process", "/earlier"), TimeSpan.Zero) };
 
@@ -192,7 +192,8 @@ internal sealed class CampaignStagesTests
     [Test]
     public async Task A_nightly_announces_the_time_of_all_its_stages() => Assert.That(
         await PlanAsync("nightly", "--generator", "classic", "--no-scenarios", "--budget", "30m"),
-        Does.Contain("about 44 min in all").And.Contain("time: lives 4 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
+        Does.Contain("about 44 min in all")
+            .And.Contain("time: lives 4 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
 
     [TestCase("pull-request --against /bin/false", "time: answers 6 min,")]
     [TestCase("nightly --generator classic --budget 10m", "time: lives 1 min,")]

@@ -101,7 +101,7 @@ internal sealed class RareFindingsTests : IDisposable
             _wrong with { Causes = [cause with { Parts = [cause.Parts[0] with { Checker = "stats" }] }] },
             _wrong with { Causes = [cause with { First = cause.First with { Kind = "nonce-reused" } }] },
             _wrong with { Causes = [cause with { Consequences = [Cause.NodeDown] }] },
-            _wrong with { Causes = [cause with { Mechanism = "write-lost", First = cause.First with { Kind = "lost" } }] },
+            _wrong with { Causes = [cause with { Mechanism = "write-lost" }] },
         ];
 
         foreach (var other in others)

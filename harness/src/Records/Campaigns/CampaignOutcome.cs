@@ -38,7 +38,7 @@ internal sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, Run
 
     public Verdict Verdict => Outcome.Verdict;
 
-    /// <summary>The worst result of sorting the run's new causes; null if they do not decide what it counts as.</summary>
+    /// <summary>The worst result of sorting the run's new causes; null if they do not decide its result.</summary>
     internal Verdict? Sorted { get; init; }
 
     /// <summary>The verdict with which the run counts for its campaign.</summary>

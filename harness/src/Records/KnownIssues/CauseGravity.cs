@@ -9,7 +9,7 @@ internal static class CauseGravity
     private static readonly string[] LostWrites =
         [MechanismCatalogue.WriteLost, "object-lost", "log-not-applied", "live-value-collected", "replicas-differ"];
 
-    /// <summary>Whether a cause exposes data or keys, endangers a nonce, or loses a write. Such a cause always fails.</summary>
+    /// <summary>Whether a cause exposes data or keys, endangers a nonce, or loses a write. It always fails.</summary>
     public static bool IsGrave(Cause cause) => ListMechanisms(cause).Any(mechanism => IsGrave(mechanism, step: null))
         || (cause.Known is null && (cause.First.Is(HistoryKinds.LostUpdate)
             || cause.Parts.SelectMany(part => part.Steps ?? []).Append(cause.First.Diagnosis)
@@ -21,7 +21,7 @@ internal static class CauseGravity
         || LostWrites.Contains(MechanismCatalogue.NameIn(signature), StringComparer.Ordinal)
         || (step is not null && IssueExplanation.IsLostWrite(step));
 
-    /// <summary>Whether a cause consists only of replies that a model of consistency or of a protocol rejects.</summary>
+    /// <summary>Whether a cause has only replies that a model of consistency or of a protocol rejects.</summary>
     public static bool IsWrongAnswer(Cause cause) => ListMechanisms(cause).All(name => KindCatalogue.All.Any(kind =>
         kind.Mechanism is { } mechanism && mechanism.Name == name
         && (mechanism.Scope == MechanismScope.Key

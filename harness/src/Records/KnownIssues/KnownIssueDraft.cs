@@ -68,8 +68,9 @@ internal static class KnownIssueDraft
         var isSymptom = MechanismCatalogue.All.Any(mechanism => mechanism.Name == cause.Mechanism
             && (mechanism.Scope is MechanismScope.Key or MechanismScope.Replicas
                 || mechanism == RankedMechanisms.LogNotApplied || mechanism == RankedMechanisms.RowNotLogged));
-        return isSymptom && !draft.Explanations.Any(explanation => explanation is WrongStepsExplanation
-            or NodeDownExplanation or FindingsExplanation { When: not null } or FindingsExplanation { Message: not null });
+        return isSymptom && !draft.Explanations.Any(explanation => explanation
+            is WrongStepsExplanation or NodeDownExplanation or FindingsExplanation { When: not null }
+            or FindingsExplanation { Message: not null });
     }
 
     private static JsonNode RemoveDefaults(JsonNode node) => node switch

@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Harness.Records.Replay;
 internal static partial class PortableCommand
 {
     private static readonly string[] FileOptionNames =
-        ["scenario", "repro", "known-issue", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
+    [
+        "scenario", "repro", "known-issue", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues",
+    ];
 
     /// <summary>
     /// Makes a command's file paths relative. A file that exists keeps its location, unless only a GitHub runner has

@@ -33,7 +33,7 @@ internal static class SortingTime
             Math.Min(seconds * UsualRepeats / order.Jobs, order.Budget.TotalSeconds * MaxReservedShare));
     }
 
-    /// <summary>Lists the new causes whose age matters, each with the run that shows it most often per second.</summary>
+    /// <summary>Lists the new causes whose age matters, each with the run that shows it fastest.</summary>
     public static List<(CampaignOutcome Run, Cause Cause)> ListQuestions(IEnumerable<CampaignOutcome> runs) =>
     [
         .. from same in CauseSorting.ListNew(runs)

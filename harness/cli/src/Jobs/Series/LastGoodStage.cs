@@ -143,7 +143,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
         context.Output.WriteLine(PrintableText.Of($"  {trial.Cause}. {trial.Describe(_result.Build)}"));
     }
 
-    /// <summary>Keeps the other causes that the repeats showed, if they fail the night and are not yet reported.</summary>
+    /// <summary>Keeps the other causes that the repeats showed, if they fail the night.</summary>
     private void AddLaterFailures(StageContext context, IEnumerable<ComparedCause> others)
     {
         var seen = CauseSorting.ListNew(context.Runs.Outcomes);

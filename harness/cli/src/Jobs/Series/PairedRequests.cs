@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 /// <summary>Sends a request file to two builds, round by round, until it is clear whether both have its bug.</summary>
 internal static class PairedRequests
 {
-    /// <summary>The chance that a bug of both builds is blamed on the newer. Rounds are cheap, so it is small.</summary>
+    /// <summary>The chance that a bug of both builds is blamed on the newer.</summary>
     private const double Significance = 0.001;
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
@@ -28,7 +28,8 @@ internal static class PairedRequests
             return await DecideAsync(
                 Path.GetFileName(path), () => SendAsync(ours), () => SendAsync(theirs), () => clock.Elapsed < Limit);
         }
-        catch (Exception failure) when (failure is OperationCanceledException || QuietRuns.IsUnusableBuild(failure))
+        catch (Exception failure) when (failure is OperationCanceledException or IOException
+            || QuietRuns.IsUnusableBuild(failure))
         {
             return null;
         }

@@ -27,12 +27,9 @@ internal static class RequestSearch
     /// <summary>Returns the model-based workload that found a cause; null for other causes.</summary>
     public static WorkloadKind? FindWorkload(Cause cause)
     {
-        if (cause.First.Operations.IsEmpty || cause.First.Capture is not null
-            || WorkloadCatalogue.All.FirstOrDefault(one => cause.First.Key?.StartsWith(one.Letter) == true) is not { } kind)
-        {
+        var kind = WorkloadCatalogue.All.FirstOrDefault(one => cause.First.Key?.StartsWith(one.Letter) == true);
+        if (kind is null || cause.First.Operations.IsEmpty || cause.First.Capture is not null)
             return null;
-        }
-
         using var codec = new CanaryCodec(1);
         var part = kind.Create(new WorkloadTools(kind, new SeededRandom(1), codec));
         using var owned = part as IDisposable;
@@ -73,7 +70,7 @@ internal static class RequestSearch
         return true;
     }
 
-    /// <summary>Shrinks the requests of a cause that has a workload. Returns null if they do not reproduce it.</summary>
+    /// <summary>Shrinks the requests of a cause that has a workload. Null if they do not reproduce it.</summary>
     public static async Task<ShrunkRequests?> FindAsync(ShrinkOrder order, TimeSpan budget, CancellationToken stop)
     {
         var (finding, kind) = (order.Cause.First, FindWorkload(order.Cause)!);
@@ -103,8 +100,8 @@ internal static class RequestSearch
             var shrinker = new RequestShrinker(protocol, sought, StartAsync, TimeProvider.System);
             if (await shrinker.RunAsync(requests, budget, stop) is not var (fewest, proof))
                 return null;
-            var (lines, rows) = (ReplayText.Format(protocol, part, fewest), ReplayText.ListRows(protocol, part, fewest));
-            return new(protocol, [.. lines], rows, proof, shrinker.IsRare);
+            var rows = ReplayText.ListRows(protocol, part, fewest);
+            return new(protocol, [.. ReplayText.Format(protocol, part, fewest)], rows, proof, shrinker.IsRare);
         }
         catch (ClusterException)
         {

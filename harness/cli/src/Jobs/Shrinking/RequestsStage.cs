@@ -1,7 +1,5 @@
-using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
-using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -38,19 +36,19 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
             return;
         var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
         var tried = open.Take(jobs * (order.Kind.IsAboutChange ? 1 : MaxTurns)).ToList();
-        await context.Output.WriteLineAsync($"\nlooking for the requests of {TextLayout.Count(tried.Count, "wrong answer")}"
-            + (tried.Count < open.Count ? $", of {open.Count}" : ""));
+        var rest = tried.Count < open.Count ? $", of {open.Count}" : "";
+        await context.Output.WriteLineAsync(
+            $"\nlooking for the requests of {TextLayout.Count(tried.Count, "wrong answer")}{rest}");
         await using var progress = Heartbeat.Start("replaying requests", Console.Error);
         await Parallel.ForEachAsync(tried, new ParallelOptions { MaxDegreeOfParallelism = jobs }, async (same, _) =>
         {
-            var path = await SearchAsync(same, context);
-            await context.Output.WriteLineAsync(
-                PrintableText.Of($"  {CauseSorting.Name(same[0].Cause)}: {path ?? "no requests show it on a lone node"}"));
+            var result = await SearchAsync(same, context);
+            await context.Output.WriteLineAsync($"  {ErrorLine.Of($"{CauseSorting.Name(same[0].Cause)}: {result}")}");
         });
     }
 
-    /// <summary>Tries the cause's runs in turn until the time is up. Returns the path of the file, or null.</summary>
-    private async Task<string?> SearchAsync(List<(CampaignOutcome Run, Cause Cause)> sightings, StageContext context)
+    /// <summary>Tries the cause's runs in turn until the time is up. Returns the result, for the screen.</summary>
+    private async Task<string> SearchAsync(List<(CampaignOutcome Run, Cause Cause)> sightings, StageContext context)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
         end.CancelAfter(PerCause);
@@ -66,13 +64,13 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
                     return CauseRequests.Copy(path, context.Folder.Root);
             }
         }
-        catch (Exception failure) when (failure is OperationCanceledException or IOException
-            || QuietRuns.IsUnusableBuild(failure))
+        catch (Exception failure)
         {
-            // The cause is reported all the same, with its plan.
+            // Whatever ends a search, the campaign must still report the cause.
+            return end.IsCancellationRequested ? "no requests were found in time" : $"no requests: {failure.Message}";
         }
 
-        return null;
+        return "no requests show it on a lone node";
 
         TimeSpan FindLeft() => ForShrinking - TimeProvider.System.GetElapsedTime(began);
     }

@@ -63,7 +63,8 @@ internal static class NewCauses
                 .. from cause in causes ?? []
                    where cause?["sorted"]?.Deserialize<CauseClass>(CampaignVerdictFile.Options)
                        is not (null or CauseClass.OldBug)
-                   select new CauseIdentity("", (string?)cause!["signature"]) { Step = (string?)cause["step"] }.Appearance,
+                   let step = (string?)cause!["step"]
+                   select new CauseIdentity("", (string?)cause!["signature"]) { Step = step }.Appearance,
             ];
         }
         catch (Exception exception) when (ShardSearch.IsReadFailure(exception))

@@ -59,11 +59,12 @@ internal static class CampaignHeadline
     private static IEnumerable<(Verdict, string?)> CountSorted(CampaignResult result) =>
         from cause in result.SortedCauses?.Values.AsEnumerable() ?? []
         group cause by cause.Class into same
+        let lastGood = ShortText.Of(same.First().LastGood)
         orderby same.Key
         select (same.First().Verdict, (string?)(same.Key switch
         {
             CauseClass.Grave => $"{Plural(same.Count(), "new cause")} of exposed data or lost writes",
-            CauseClass.Regression => $"{Plural(same.Count(), "regression")} since {ShortText.Of(same.First().LastGood)}",
+            CauseClass.Regression => $"{Plural(same.Count(), "regression")} since {lastGood}",
             CauseClass.OldBug => $"{Plural(same.Count(), "old bug")}, newly seen",
             CauseClass.SeenOnce => $"{Plural(same.Count(), "wrong answer")} seen once",
             _ => $"{Plural(same.Count(), "new cause")} that may be old or new",

@@ -25,7 +25,7 @@ internal static class CauseSorting
             : CauseClass.Undecided;
     }
 
-    /// <summary>Whether a cause is sorted. One that is listed is not new, and a fixed bug must never come back.</summary>
+    /// <summary>Whether a cause is sorted. A listed one is not new, and a fixed bug must never come back.</summary>
     public static bool IsNew(Cause cause) => !CauseIdentity.IsCovered(cause) && cause.Unfixed.IsEmpty;
 
     /// <summary>Names a cause across runs and shards. Of a known issue, only what it does not accept is new.</summary>

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
 /// <summary>
-/// <c>last-good.json</c>: what a nightly's new causes did on both builds. It holds no conclusions, so that a merge sorts
-/// each cause by the evidence of all shards.
+/// <c>last-good.json</c>: what a nightly's new causes did on both builds. It holds no conclusions, so that a merge
+/// sorts each cause by the evidence of all shards.
 /// </summary>
 /// <param name="Build">The commit or name of the last good build.</param>
 internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Trials) : IStageResult
@@ -79,7 +79,7 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
         List<StageCheck> others =
         [
             .. LaterFailures.Select(one => new StageCheck(
-                one.Cause, Verdict.Invalid, $"a repeat showed {one.Cause}, in {one.Result.Run}. {one.Describe(Build)}")),
+                one.Cause, Verdict.Invalid, $"a repeat showed {one.Cause}, in {one.Result.Run}")),
             .. result.Final.Where(run => run.Sorted == Verdict.Valid).Select(FindDoubt).OfType<StageCheck>(),
         ];
         return new("new causes", [.. causes, .. others])

@@ -9,7 +9,8 @@ internal sealed record Retrial(string Cause, RetrialKind Kind, ComparedCause Res
     public string Describe(string lastGood) => Kind switch
     {
         RetrialKind.SameBuild => $"This build is the same as {lastGood}.",
-        RetrialKind.Requests => $"Its requests showed it in {Result.Candidate} rounds; on {lastGood}, in {Result.Base}.",
+        RetrialKind.Requests =>
+            $"Its requests showed it in {Result.Candidate} rounds; on {lastGood}, in {Result.Base}.",
         _ => $"Its plan showed it in {Result.Candidate} repeats; on {lastGood}, in {Result.Base}.",
     };
 }

@@ -14,7 +14,7 @@ internal sealed record RequestFilesResult(ImmutableArray<string> Paths) : IStage
             ? new([.. Directory.GetFiles(own, "*.txt").Order(StringComparer.Ordinal)])
             : null;
 
-    /// <summary>Returns a cause's file and the command that sends it to the tested build; null if it has none.</summary>
+    /// <summary>Returns a cause's file and the command that sends it to the tested build; null for none.</summary>
     public (string Path, string Command)? Find(Cause cause, CampaignResult result)
     {
         if (Paths.FirstOrDefault(one => Path.GetFileName(one) == CauseRequests.NameFile(cause)) is not { } path)

@@ -68,6 +68,16 @@ internal sealed class CauseSortingTests : IDisposable
         Assert.That(result.Final.Select(run => run.Counted), Is.EqualTo([Verdict.Valid, Verdict.Invalid]));
     }
 
+    [Test]
+    public void Only_the_old_bugs_of_a_night_are_left_for_drafts()
+    {
+        var folder = Store("1/1", ["emptied-set", "stray-rows"], (Xadd, OnBoth), (Del, OnNeither), (Ltrim, OnNew));
+        var result = Merge();
+        AtomicFile.Write(folder.Verdict, file => CampaignVerdictFile.Write(result, file));
+
+        Assert.That(NewCauses.ListNotOld(folder.Root), Is.EquivalentTo([Del, Ltrim]));
+    }
+
     [TestCase(CauseStatus.Undecided, Verdict.Unknown)]
     [TestCase(CauseStatus.Shared, Verdict.Valid)]
     [TestCase(CauseStatus.New, Verdict.Invalid)]
@@ -126,7 +136,8 @@ internal sealed class CauseSortingTests : IDisposable
 
         Assert.That(CauseSorting.Sort([cause], [OnBoth]), Is.EqualTo(CauseClass.Grave));
         Assert.That(CauseSorting.Sort([cause], [OnNeither]), Is.EqualTo(CauseClass.Grave));
-        Assert.That(CauseSorting.Sort([behind], [OnBoth]), Is.EqualTo(step is null ? CauseClass.Grave : CauseClass.OldBug));
+        Assert.That(
+            CauseSorting.Sort([behind], [OnBoth]), Is.EqualTo(step is null ? CauseClass.Grave : CauseClass.OldBug));
     }
 
     [TestCase("stale-read", 0, 2, 2, CauseClass.SeenOnce)]
@@ -144,7 +155,8 @@ internal sealed class CauseSortingTests : IDisposable
             [Compare(CauseStatus.Undecided, (shown, runs), (0, earlierRuns))]),
         Is.EqualTo(expected));
 
-    private static ComparedCause Compare(CauseStatus status, (int Shown, int Runs) ours, (int Shown, int Runs) theirs) =>
+    private static ComparedCause Compare(
+        CauseStatus status, (int Shown, int Runs) ours, (int Shown, int Runs) theirs) =>
         new("", status, new(ours.Shown, ours.Runs, 1), new(theirs.Shown, theirs.Runs, 1));
 
     private static RunVerdict Read(string name, [CallerFilePath] string thisFile = "")
@@ -171,8 +183,8 @@ internal sealed class CauseSortingTests : IDisposable
             journal.Append(new(run.Id, Seconds: 60, stored.Root, Error: null));
         }
 
-        new LastGoodResult("d9a031d", [.. trials.Select(one => new Retrial(one.Cause, RetrialKind.Repeats, one.Result))])
-            .Write(folder.Root);
+        var results = trials.Select(one => new Retrial(one.Cause, RetrialKind.Repeats, one.Result));
+        new LastGoodResult("d9a031d", [.. results]).Write(folder.Root);
         folder.Close();
         return folder;
     }
