@@ -14,11 +14,15 @@ internal sealed record DiskEdit(Func<LifeState, Life, LifeState> Apply)
     /// <summary>The parts of the disk that it replaces: some of <c>sidecar</c>, <c>store</c> and <c>log</c>.</summary>
     public ImmutableArray<string> Parts { get; init; } = [];
 
+    /// <summary>How the paths of the files or folders that it spoils end; null if it spoils none.</summary>
+    public string? Ending { get; init; }
+
     /// <summary>A violation that the edit itself causes, and for which no node is blamed.</summary>
     public string? Causes { get; init; }
 
     public bool Touches(DiskFile file) => Path is not null
         ? file.Path == Path || file.Path.StartsWith($"{Path}/", StringComparison.Ordinal)
+        : Ending is not null ? $"{file.Path}/".Contains($"{Ending}/", StringComparison.Ordinal)
         : file.Name != "raft-engine" && Parts.Contains(Places.Of(file.Path) switch
         {
             Place.Sidecar => "sidecar",

@@ -136,16 +136,17 @@ internal static class FileEdits
     public static DiskEdit? ParseSpoil(string part, string how)
     {
         var ending = part switch { "peers" => "peers.bin", "store" => "/fsm.db", "snapshot" => ".fsm", _ => null };
-        return ending is null || how is not ("garbage" or "loop" or "missing") ? null : new((state, _) =>
+        return ending is null || how is not ("garbage" or "loop" or "missing") ? null : new(Spoil) { Ending = ending };
+
+        LifeState Spoil(LifeState state, Life life)
         {
             var paths = state.Subject.Files.Select(file => $"{file.Path}/")
                 .Where(path => path.Contains($"{ending}/", StringComparison.Ordinal))
                 .Select(path => path[..(path.IndexOf($"{ending}/", StringComparison.Ordinal) + ending.Length)])
                 .ToList();
             return paths is [] ? state with { Lacks = $"a file *{ending}" } : paths.Aggregate(state, (done, path) =>
-                Put(
-                    done, path, how == "missing" ? [] : [how == "loop" ? Loop(path) : Text(path, new string('x', 63))]));
-        });
+                Put(done, path, how == "missing" ? [] : [how == "loop" ? Loop(path) : Text(path, new('x', 63))]));
+        }
     }
 
     private static DiskEdit Substitute(Func<byte[], DiskFile[]> create, byte[]? other = null) => new((old, _) => old with

@@ -89,7 +89,7 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
         var before = state.At(fault.Depth - 1);
         if (fault.Step.Edit is not { } edit)
             return state;
-        if (!edit.Parts.IsEmpty)
+        if (!edit.Parts.IsEmpty || edit.Ending is not null)
         {
             return state.WithSubject(edit.PutBack(state.Subject, RaiseIndex(before.Subject))) with
             {
