@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using static Elastickv.Jepsen.Workloads.Tests.Lives.FakeBuilds;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
@@ -77,6 +78,7 @@ internal sealed class LifeReviewTests
             "",
             $"{Stopped}, kek missing, start");
 
+        Assert.That(report.Differences.Any(one => report.FindRemedy(one) is not null), Is.EqualTo(!destroysKeys));
         return report.Label(report.ListBugs()[0][0]);
     }
 
@@ -138,6 +140,25 @@ internal sealed class LifeReviewTests
         var report = await CompareAsync(halting, Correct);
 
         Assert.That(report.Doubts, Has.One.Contains("over a quarter"));
+    }
+
+    [Test]
+    public void A_change_without_replays_is_unknown_until_it_is_approved()
+    {
+        var life = Life.Parse("lone, bootstrap");
+        var empty = new TwinReport("base", "candidate", 1) { Protocols = [new("lives", 1, 1, 1, [])] };
+
+        var report = Decide("");
+
+        Assert.That((report.Verdict, Decide(Approve(report)).Verdict), Is.EqualTo((Verdict.Unknown, Verdict.Valid)));
+
+        TwinReport Decide(string approved)
+        {
+            var lines = new ApprovedChanges("file", approved).Lines;
+            var findings = new LifeFindings(new([], []), lines);
+            findings.Add(new(life, new(), new LifeOutcome().Add(LifeOutcome.Keys, "version 3")));
+            return new LifeReport(findings, empty, lines).AddTo(empty);
+        }
     }
 
     private static string Approve(TwinReport report) =>

@@ -75,6 +75,10 @@ internal sealed record TwinDifference(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsApproved { get; init; }
 
+    /// <summary>Whether it has had too few replays to fail. Until it is approved, the result is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnconfirmed { get; init; }
+
     /// <summary>Whether <see cref="Requests"/> is a minimal sequence of node lifecycle steps.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfLife { get; init; }

@@ -12,7 +12,9 @@ internal static class TwinHeadline
         var found = DescribeDifferences(report);
         var doubts = $"the comparison of answers has no result: {string.Join("; ", report.ListDoubts())}";
         return PrintableText.Of(
-            report.Verdict != Verdict.Unknown ? found : report.Differences.IsEmpty ? doubts : $"{found}; {doubts}");
+            report.Verdict != Verdict.Unknown ? found
+            : report.Differences.All(one => one.IsUnconfirmed) ? doubts
+            : $"{found}; {doubts}");
     }
 
     /// <summary>
@@ -33,7 +35,7 @@ internal static class TwinHeadline
         var subject = report.Baseline == TwinReport.Clear ? "encryption"
             : report.Candidate == "new" ? "the new build"
             : "the candidate";
-        var all = report.ListBugs().ConvertAll(bug => bug[0]);
+        var all = report.ListBugs().Select(bug => bug[0]).Where(one => !one.IsUnconfirmed).ToList();
         var reviews = all.Count(one => report.Label(one) == ReportItem.Review);
         var bugs = all.Count(report.Fails) - reviews;
         var more = (bugs > 1 ? $", and {TextLayout.Count(bugs - 1, "more bug")}" : "")

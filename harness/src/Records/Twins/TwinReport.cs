@@ -237,7 +237,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     /// <summary>Checks whether a difference is neither approved nor passes for a reason of its own.</summary>
     public bool IsOpen(TwinDifference difference) =>
-        difference is { IsApproved: false, SharedExit: null, Fixes: null, Excuse: null }
+        difference is { IsApproved: false, SharedExit: null, Fixes: null, Excuse: null, IsUnconfirmed: false }
         && (Baseline == Clear || difference.Direction is not (Direction.Safer or Direction.New));
 
     public string Label(TwinDifference difference) => difference switch
@@ -247,6 +247,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         { Fixes: { } id } => $"fixes {id}",
         { IsApproved: true } => "approved",
         { SharedExit: not null } => "also in the base",
+        { IsUnconfirmed: true } => "unconfirmed",
         { Direction: Direction.New } => "new",
         { Direction: Direction.Safer } or { Excuse: not null } => "safer",
         _ => "changed",
@@ -254,12 +255,13 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     /// <summary>
     /// Returns advice on how to accept a failing difference, with the text to copy. Returns null if the difference
-    /// passes or cannot be accepted.
+    /// passes or cannot be accepted, or while something is broken.
     /// </summary>
     public (string Advice, string Text)? FindRemedy(TwinDifference difference) => difference switch
     {
         _ when !Fails(difference) => null,
         { SharedExit: { } signature } => ("If it is a known bug, give its known issue this signature", signature),
+        _ when FindBroken() is not null => null,
         { Line: { } own } when ListApprovals().FirstOrDefault(own.IsSameChange) is { } line =>
             ($"If it is intended, add this line to {ApprovalFile ?? "a file for --approved-changes"}", $"{line}"),
         _ => null,

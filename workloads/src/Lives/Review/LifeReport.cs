@@ -139,14 +139,17 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
         var changes = all.FindAll(one => one is { IsFirm: true, Change.Direction: not Direction.Broken }
             && (ended.Count == 0 || !one.Change.Life.ListPrefixes().Exists(life => ended.Contains($"{life}"))));
         var isRed = changes.Exists(IsProven);
-        return changes.GroupBy(one => (one.Change.Entry, one.NeedsNoApproval, one.Passes, Fails(one)))
-            .Select(same => same.ToList()).Where(IsListed).Select(entry => Describe(entry, changes));
+        return
+            from same in changes.GroupBy(one => (one.Change.Entry, one.NeedsNoApproval, one.Passes, Fails(one)))
+            let entry = same.ToList()
+            where IsListed(entry)
+            select Describe(entry, changes) with { IsUnconfirmed = !isRed && Fails(entry[0]) };
 
-        // Once one change is confirmed, all that have shown in every trial are listed, so that one run finds them all.
+        // All that has shown in every trial and needs an approval is listed, so that one run finds it all.
         // A busy machine can make the base stall once, so a change that passes by itself must have recurred.
         bool IsListed(List<LifeFinding> entry) => entry[0] switch
         {
-            { Passes: false } => isRed || entry.Exists(one => one.Ruling == Ruling.Fails),
+            { Passes: false } first => Fails(first) || entry.Exists(one => one.Ruling == Ruling.Fails),
             { ApprovedBy: not null } or { Change.Direction: Direction.New } => true,
             _ => entry.Sum(one => one.Tally.Hits) > 1,
         };
