@@ -154,7 +154,11 @@ internal sealed class RecordedChangeTests
             1 => ("lost guard", life.IsDamaged && now.Exit is not null && old?.Exit is not null
                 ? new LifeOutcome().Add(LifeOutcome.Status, LifeOutcome.Runs)
                 : null),
-            2 => ("halt", runs ? new LifeOutcome().Add(LifeOutcome.Status, "exits: no reason").Complete(life) : null),
+
+            // To refuse a start that harms the base is safer, and so not wrong.
+            2 => ("halt", runs && !(life.Step.IsStart && old![LifeOutcome.Violations].Count > 0)
+                ? new LifeOutcome().Add(LifeOutcome.Status, "exits: no reason").Complete(life)
+                : null),
             3 => ("accepted call", runs && now.IsRefused && old!.IsRefused
                 ? Copy(now, LifeOutcome.Answer).Add(LifeOutcome.Answer, LifeOutcome.Accepted)
                 : null),

@@ -37,7 +37,7 @@ internal sealed class ComparisonRulesTests
 
     [TestCase(1, true, ExpectedResult = "fixes U-20")]
     [TestCase(1, false, ExpectedResult = "review")]
-    [TestCase(3, true, ExpectedResult = "review")]
+    [TestCase(3, true, ExpectedResult = "failed")]
     public async Task<string> A_listed_wrong_answer_that_becomes_right_needs_no_approval(long count, bool isListed)
     {
         var report = await CompareAsync(CountTwice(2), CountTwice(count), isListed ? Shipped : new());

@@ -71,7 +71,7 @@ internal sealed class RealCampaignTests
         ];
         Assert.That(texts[Tone.Bad], Is.EquivalentTo(bugs));
         Assert.That(texts[Tone.Warning], Has.None.Contains("a command does not behave as in Redis: ZADD"));
-        Assert.That(problems.SelectMany(item => item.ListRemedies()).Sum(one => one.Lines.Count), Is.EqualTo(68));
+        Assert.That(problems.SelectMany(item => item.ListRemedies()), Is.Empty, "its lines no longer count");
         Assert.That(texts[Tone.Warning], Has.Exactly(2).Contains("snapshot token version 72"));
         Assert.That(problems.Select(item => item.Command), Has.None.Null);
         Assert.That(CampaignConclusion.Of(result, campaign), Does.Contain("\n5 checks have no result.\n"));

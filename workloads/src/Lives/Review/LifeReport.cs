@@ -135,7 +135,9 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
     /// <summary>Lists one entry for each change. One in a life that is broken is only an effect of that.</summary>
     private IEnumerable<TwinDifference> ListChanges(List<LifeFinding> all)
     {
-        var ended = all.Where(IsProvenBroken).Select(one => $"{one.Change.Life}").ToHashSet(StringComparer.Ordinal);
+        var proven = all.Where(IsProvenBroken).Select(one => one.Change.Entry).ToHashSet(StringComparer.Ordinal);
+        var ended = all.Where(one => one.IsFirm && proven.Contains(one.Change.Entry))
+            .Select(one => $"{one.Change.Life}").ToHashSet(StringComparer.Ordinal);
         var changes = all.FindAll(one => one is { IsFirm: true, Change.Direction: not Direction.Broken }
             && (ended.Count == 0 || !one.Change.Life.ListPrefixes().Exists(life => ended.Contains($"{life}"))));
         var isRed = changes.Exists(IsProven);
