@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Workloads.Verdicts;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Compares two builds by running the admin table's lifecycles on both. Admin calls affect the whole cluster, so every
-/// replay needs new clusters, and all differences of a lifecycle are replayed together.
+/// Compares two builds by running the admin table's sections on both. Admin calls affect the whole cluster, so every
+/// replay needs new clusters, and all differences of a section are replayed together.
 /// </summary>
 internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimeProvider time)
 {
@@ -57,25 +57,26 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
-        var (began, lifecycles) = (time.GetTimestamp(), Lifecycle.List(table, new SeededRandom(report.Seed), SendsAll));
+        var (began, sections) =
+            (time.GetTimestamp(), AdminSequence.List(table, new SeededRandom(report.Seed), SendsAll));
         var (done, reached, late) = (0, 0, 0);
-        foreach (var lifecycle in lifecycles)
+        foreach (var section in sections)
         {
-            var isDue = !lifecycle.IsOptional || SendsAll || (SendsStarts && lifecycle.Tier == SectionTier.More);
+            var isDue = !section.IsOptional || SendsAll || (SendsStarts && section.Tier == SectionTier.More);
             var isLate = time.GetElapsedTime(began) >= (isDue && !HasFailedNode ? duration + MaxOvertime : duration);
             late += isLate ? 1 : 0;
-            if (isLate || _unusable.Contains(NameCluster(lifecycle)))
+            if (isLate || _unusable.Contains(NameCluster(section)))
                 continue;
-            Progress($"admin: cluster {++done} of {lifecycles.Count}, {lifecycle.Name}");
-            var trial = await CompareAsync(lifecycle, stop);
-            reached += lifecycle.IsOptional ? 0 : trial.Comparable;
+            Progress($"admin: cluster {++done} of {sections.Count}, {section.Name}");
+            var trial = await CompareAsync(section, stop);
+            reached += section.IsOptional ? 0 : trial.Comparable;
         }
 
         await ShrinkAllAsync(stop);
         await Judge.ReplayExitsAsync(pair, stop);
         if (late > 0)
-            _ledger.Omit($"admin: {late} of {lifecycles.Count} clusters, for lack of time");
-        var planned = lifecycles.Where(one => !one.IsOptional).Sum(one => one.Sequence.Requests.Length);
+            _ledger.Omit($"admin: {late} of {sections.Count} clusters, for lack of time");
+        var planned = sections.Where(one => !one.IsOptional).Sum(one => one.Sequence.Requests.Length);
         string[] starved = 2 * reached < planned ? [$"only {reached} of {planned} admin calls were answered"] : [];
         report = report with
         {
@@ -90,8 +91,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         return Judge.AddExits(pair.CacheHits > 0 ? report with { Notes = report.Notes.Add(stored) } : report, pair);
     }
 
-    private static string NameCluster(Lifecycle lifecycle) =>
-        $"{AdminRow.Start} {lifecycle.Sequence.Requests[0].Arguments}";
+    private static string NameCluster(AdminSequence section) =>
+        $"{AdminRow.Start} {section.Sequence.Requests[0].Arguments}";
 
     private static bool EndsCandidate(Suspect suspect) => suspect is { Actual.IsLost: true, EndsBoth: false };
 
@@ -140,13 +141,13 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     }
 
     /// <summary>Sends one sequence, and repeats it on new clusters until its differences are decided.</summary>
-    private async Task<Trial> CompareAsync(Lifecycle lifecycle, CancellationToken stop)
+    private async Task<Trial> CompareAsync(AdminSequence section, CancellationToken stop)
     {
-        var trial = await pair.SendOrRecallAsync(lifecycle.Sequence, Logs, stop);
+        var trial = await pair.SendOrRecallAsync(section.Sequence, Logs, stop);
         if (trial.LacksBothClusters)
         {
-            var what = $"admin: calls after {NameCluster(lifecycle)}, which cannot be set up: {trial.SetupFailure}";
-            _unusable.Add(NameCluster(lifecycle));
+            var what = $"admin: calls after {NameCluster(section)}, which cannot be set up: {trial.SetupFailure}";
+            _unusable.Add(NameCluster(section));
             _ledger.Omit(what);
             Judge.Warn($"not compared: {what}");
             return trial;
@@ -159,9 +160,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         for (List<Trial> earlier = []; needsRepeat && earlier.Count + 1 < MaxTrials;)
         {
             var (last, first) = (trial, ListSuspects(trial).FirstOrDefault());
-            Progress($"admin: repeating {lifecycle.Name} on new clusters{(first is null ? "" : $": {first.Symptom}")}");
+            Progress($"admin: repeating {section.Name} on new clusters{(first is null ? "" : $": {first.Symptom}")}");
             earlier.Add(last);
-            trial = await pair.SendAsync(lifecycle.Sequence, stop);
+            trial = await pair.SendAsync(section.Sequence, stop);
 
             // A difference that two trials have shown is worth its own replays. It fails if those confirm it.
             var byRepeat = ListSuspects(trial).ToLookup(one => earlier.Exists(old => Repeats(one, old, one.At)));
@@ -177,11 +178,11 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         }
 
         _oddLines.UnionWith(ListOddLines(minClusters: 1));
-        Record(lifecycle, trial);
+        Record(section, trial);
         return trial;
     }
 
-    private void Record(Lifecycle lifecycle, Trial trial)
+    private void Record(AdminSequence section, Trial trial)
     {
         _ledger.Count(trial);
         Added.Count(trial);
@@ -189,11 +190,11 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         foreach (var suspect in ListSuspects(trial))
             _ledger.Dismiss(suspect, ReplayResult.NotRepeated);
         if (trial.Findings.Select(at => new Suspect(trial, at)).FirstOrDefault(Diverges) is { } fork)
-            _ledger.Omit($"admin: {lifecycle.Name} after {fork.Actual.Sent.Name}, which only one side carried out");
+            _ledger.Omit($"admin: {section.Name} after {fork.Actual.Sent.Name}, which only one side carried out");
         else if (Judge.FindKnownExit(new Suspect(trial, trial.Comparable)) is { } known)
-            _ledger.Omit($"admin: {lifecycle.Name} after {trial.Baseline[^1].Sent.Name}: {known} ends both nodes");
+            _ledger.Omit($"admin: {section.Name} after {trial.Baseline[^1].Sent.Name}: {known} ends both nodes");
         else if (trial.Baseline[^1] is { IsLost: true } lost)
-            _ledger.Omit($"admin: {lifecycle.Name} after {lost.Sent.Name}, to which the base gave {lost.Text}");
+            _ledger.Omit($"admin: {section.Name} after {lost.Sent.Name}, to which the base gave {lost.Text}");
     }
 
     /// <summary>Keeps one example of the replies that each fix corrects. It needs no replay.</summary>
@@ -299,7 +300,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
         var replayed = new Suspect(replay with { Sequence = replay.Sequence.Take(at + 1) }, at);
 
-        // Shrinking is time-limited, so the approval line comes from the unshrunk lifecycle to stay stable.
+        // Shrinking is time-limited, so the approval line comes from the unshrunk section to stay stable.
         var difference = Show(Judge.Describe(judged, replay.Candidate[at]), replayed);
         _unshrunk.Add((_found.Count, replayed));
         _found.Add((suspect, difference));

@@ -24,7 +24,8 @@ internal sealed class GeneralFormsTests
     {
         var table = Draw("admin", "first START 1 1\ncase RESTART without ${flag}")[0].Table;
 
-        var flags = Lifecycle.List(table, new SeededRandom(1)).Single().Sequence.Requests.Select(row => row.Arguments);
+        var flags =
+            AdminSequence.List(table, new SeededRandom(1)).Single().Sequence.Requests.Select(row => row.Arguments);
 
         Assert.That(flags, Is.Unique.And.Member("without raftBootstrap").And.Member("without raftRedisMap"));
         Assert.That(flags, Has.None.EndsWith("ddress").And.None.EndsWith("Dir"));

@@ -59,9 +59,9 @@ internal sealed class AdminTwinTests
         using var folder = new TestFolder();
         var reader = TableReader.ReadShipped();
         reader.Add("mine", $"protocol admin\nsection mine\n{rows}");
-        var lifecycle = Lifecycle.List(reader.Tables[^1], new SeededRandom(1)).Single(one => one.Name == "mine");
+        var section = AdminSequence.List(reader.Tables[^1], new SeededRandom(1)).Single(one => one.Name == "mine");
         var node = new RunSubject(RunSubject.ProcessDriver, BuiltPrograms.Node);
         return await new AdminTwin(node, RandomPlans.Defaults, folder.At("cluster"))
-            .SendAsync(lifecycle.Sequence, Placeholders.ShownNamespace, default);
+            .SendAsync(section.Sequence, Placeholders.ShownNamespace, default);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     /// <summary>How long <c>--fail-fast</c> waits for a proven life to be shrunk and drawn.</summary>
     private static readonly TimeSpan DrawingLimit = TimeSpan.FromSeconds(10);
 
-    public string Name => request.Tables is [] ? LivesResult.Name : "answers";
+    public string Name => request.Scope == ComparisonScope.Lives ? LivesResult.Name : "answers";
 
     public TimeSpan Duration => request.ExpectedDuration;
 
@@ -47,7 +47,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     public async Task RunAsync(StageContext context)
     {
         // A resumed campaign has the same node, but may have another base or other approvals.
-        var report = request is { Base: null, Tables: not [] }
+        var report = request.Scope == ComparisonScope.Encryption
             && TwinReport.Read(context.Folder.Root) is { Baseline: TwinReport.Clear } kept
             && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
                 ? kept
@@ -69,7 +69,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         one => report.Fails(one) && (order.FailsFast || report.Label(one) != ReportItem.Review));
 
     private static TwinRequest? Adjust(CampaignOrder order, TwinRequest usual) =>
-        (usual.Tables is [] ? order.Kind.Lives : order.Kind.Answers)(order, usual);
+        (usual.Scope == ComparisonScope.Lives ? order.Kind.Lives : order.Kind.Answers)(order, usual);
 
     private async Task<TwinReport> CompareAsync(StageContext context)
     {

@@ -25,7 +25,7 @@ internal sealed class TwinSession(
         TwinRequest request, string folder, TextWriter output, CancellationToken stop)
     {
         var report = request.BeginReport();
-        var subject = request.Tables is []
+        var subject = request.Scope == ComparisonScope.Lives
             ? "Running the lives of an encrypted node"
             : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
         await output.WriteLineAsync($"{subject} for about "
@@ -84,7 +84,7 @@ internal sealed class TwinSession(
     {
         var file = TwinSetup.GetResponseCachePath(request);
         var stored = file is null ? null : StoredAnswers.Read(file);
-        var report = request.Tables is []
+        var report = request.Scope == ComparisonScope.Lives
             ? await RunLivesAsync(stored, stop)
             : await CompareAnswersAsync(empty, stored, stop);
         if (stored?.TryWrite(file!) == false)

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 /// <summary>A sequence of cluster steps and admin calls that runs on its own fresh cluster.</summary>
 /// <param name="Name">Its section of the table.</param>
 /// <param name="IsOptional">Whether it is left out when the time is up.</param>
-internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsOptional)
+internal sealed record AdminSequence(string Name, RequestSequence Sequence, bool IsOptional)
 {
     public SectionTier Tier => Sequence.Table.Sections[Name].Tier;
 
@@ -14,11 +14,11 @@ internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsO
     /// alternative (<c>any</c>) line. Other sections run where a <c>SEND</c> line includes them, or else on a single
     /// node.
     /// </summary>
-    public static List<Lifecycle> List(RequestTable table, SeededRandom random, bool sendsAll = false)
+    public static List<AdminSequence> List(RequestTable table, SeededRandom random, bool sendsAll = false)
     {
         var named = table.Sections.Values.SelectMany(section => section.Rows)
             .Where(row => row.Operation == AdminRow.Send).SelectMany(AdminRow.ListWords).ToList();
-        var all = new List<Lifecycle>();
+        var all = new List<AdminSequence>();
         foreach (var (name, section) in table.Sections.Where(one => sendsAll || one.Value.Tier < SectionTier.Nightly))
         {
             var starts = section.First is [{ Operation: AdminRow.Start }, ..];
