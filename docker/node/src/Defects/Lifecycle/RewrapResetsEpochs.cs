@@ -8,7 +8,7 @@ internal sealed class RewrapResetsEpochs() : Defect("rewrap-resets-epochs", "D-1
 {
     public override string Summary => "A rewrap stores each key with epoch 0.";
 
-    public override Detector FoundBy => new("rewrap-kek", "sidecars");
+    public override Detector FoundBy => new("rewrap-kek", "writer-registry");
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Cipher = parts => new Resetting(parts) };
 
