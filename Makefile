@@ -106,7 +106,7 @@ repro_command = $(if $(filter U-% C-%,$*),$(if $(or $(scenario_only),$(plants)),
 repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINARY=PATH tests your node for a known bug
 	@$(JEPSEN) $(repro_command) $* $(if $(filter soak,$*),$(call option,--time-limit,TIME_LIMIT)) $(run)
 
-# Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
+# Options of a campaign: SEED, GENERATOR, NO_SCENARIOS and LAST_GOOD are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
   $(call option,--diff,DIFF) $(call switch,--same-answers,SAME_ANSWERS) $(call switch,--fail-fast,FAIL_FAST) $(call switch,--dry-run,DRY_RUN) \
@@ -116,7 +116,8 @@ campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call op
 .PHONY: nightly gate pull-request
 
 nightly: build ## Run guided swarm plans and scenarios with new seeds every day; BUDGET=1h, SHARD=2/4, JOBS=2, BASELINE=PATH
-	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(call option,--generator,GENERATOR) $(call switch,--no-scenarios,NO_SCENARIOS) $(campaign)
+	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(call option,--generator,GENERATOR) $(call switch,--no-scenarios,NO_SCENARIOS) \
+	  $(call option,--last-good,LAST_GOOD) $(campaign)
 
 gate: build ## Run the release gate: every scenario but soak, large-store and stalled-*, every workload, most faults; unknown if BUDGET runs out or a skip is not in ALLOW_SKIP
 	@$(JEPSEN) campaign gate $(campaign)

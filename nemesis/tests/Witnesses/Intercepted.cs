@@ -1,9 +1,11 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 
 namespace Elastickv.Jepsen.Nemesis.Tests.Witnesses;
 
 /// <summary>Forwards the calls of an interface to an object, except those that a test answers itself.</summary>
-internal sealed class Intercepted : DispatchProxy
+[SuppressMessage("Performance", "CA1852", Justification = "DispatchProxy derives a class from it at run time.")]
+internal class Intercepted : DispatchProxy
 {
     private Func<MethodInfo, object?[], object?> _answer = null!;
 

@@ -22,7 +22,7 @@ internal sealed partial record RecordedRequest(long Wave, Operation Operation, O
     /// <summary>The TTLs, delays and visibility timeouts that the request starts, in milliseconds.</summary>
     public ImmutableArray<long> Timers { get; init; } = [];
 
-    [GeneratedRegex("\"(?:VisibilityTimeout|DelaySeconds)\":([0-9]{1,6})", RegexOptions.None, 60_000)]
+    [GeneratedRegex("\"(?:VisibilityTimeout|DelaySeconds)\":(?<seconds>[0-9]{1,6})", RegexOptions.None, 60_000)]
     private static partial Regex SqsTimer { get; }
 
     /// <summary>Extracts the requests on a finding's key, excluding failed ones and grouping concurrent ones.</summary>
@@ -84,7 +84,7 @@ internal sealed partial record RecordedRequest(long Wave, Operation Operation, O
     {
         ImmutableArray<string> words = [.. (step.Items ?? []).SkipLast(1).Select(word => word.Text ?? "")];
         var sqs = words.SelectMany(word => SqsTimer.Matches(word))
-            .Select(match => 1000 * long.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture));
+            .Select(match => 1000 * long.Parse(match.Groups["seconds"].Value, CultureInfo.InvariantCulture));
         var redis = words.IsEmpty ? [] : new RedisCommand(words).Ttls.Select(ttl => (long)int.CreateSaturating(ttl));
         return [.. redis.Concat(sqs).Where(timer => timer > 0)];
     }

@@ -6,7 +6,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
-using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.Requests;

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -62,7 +61,7 @@ internal static class ReplyChange
             ? $", in a later {suspect.Actual.Sent.Operation}{suspect.Sequence.Route.Description}"
             : (suspect.Previous is { } previous ? $", after {previous}" : "") + suspect.Sequence.Route.Description;
 
-    private static IEnumerable<string> ListFields(Suspect suspect, Reply? again)
+    private static List<string> ListFields(Suspect suspect, Reply? again)
     {
         var (old, now, isOfIds) = (suspect.Expected, suspect.Actual, suspect.Changes.Any(change => change.IsOfId));
         if (again?.Matches(now) == false)

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Audits;
 /// Applies the <see cref="KeyOperationRules"/> to the disks that were captured right after a rewrite, a rewrap or a
 /// retirement. On the final disks, it looks for former keys in the sidecars and in other files.
 /// </summary>
-public sealed class KeyOperationChecker : IChecker
+internal sealed class KeyOperationChecker : IChecker
 {
     public const string Title = "key-operations";
 

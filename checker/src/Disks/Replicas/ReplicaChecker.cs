@@ -38,6 +38,22 @@ internal sealed class ReplicaChecker : IChecker
         states.Where(state => state.IsSnapshot || state.Label == last).OrderBy(state => !state.IsSnapshot)
             .GroupBy(state => state.IsSnapshot ? $"snapshot {state.Index}" : "store", StringComparer.Ordinal);
 
+    private static void CheckOwnSnapshots(
+        RunRecord run, DiskKeys keys, List<ReplicaState> states, LoggedLocks locks, EntryClaims claims,
+        AuditNotes notes)
+    {
+        var own = new OwnSnapshots(
+            keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes)
+        {
+            Locks = locks,
+            Claims = claims,
+        };
+        var rewrites = run.Timeline.Select(entry => entry.Data).OfType<KeyOperationCaptured>()
+            .Where(operation => operation.Promise == KeyPromise.Rewritten);
+        own.Judge(states);
+        own.JudgeRewrites(states, [.. rewrites.Select(operation => operation.Label)]);
+    }
+
     private static void Compare(
         RaftGroup raftGroup,
         DiskKeys keys,
@@ -79,16 +95,7 @@ internal sealed class ReplicaChecker : IChecker
 
         skipped.Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
         new UnloggedRows(versions, different, notes) { Claims = claims }.Judge(states, cancellationToken);
-        var own = new OwnSnapshots(
-            keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes)
-        {
-            Locks = new LoggedLocks(run, keys, committed),
-            Claims = claims,
-        };
-        var rewrites = run.Timeline.Select(entry => entry.Data).OfType<KeyOperationCaptured>()
-            .Where(operation => operation.Promise == KeyPromise.Rewritten);
-        own.Judge(states);
-        own.JudgeRewrites(states, [.. rewrites.Select(operation => operation.Label)]);
+        CheckOwnSnapshots(run, keys, states, new LoggedLocks(run, keys, committed), claims, notes);
         LogComparison.Judge(run, notes);
         Elections.Judge(run, keys, notes);
         var nodes = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();

@@ -47,7 +47,11 @@ internal sealed class ReviewMeasurement
             [
                 "-c", "TIMEFORMAT='%U %S'; { time \"$@\" | tail -n 1; } 2>&1", "-", BuiltPrograms.Suite, command, log,
                 "--approved-changes", $"{log}.txt", "--known-issues", "elastickv",
-            ]) { RedirectStandardOutput = true })!;
+            ])
+        {
+            RedirectStandardOutput = true,
+            UseShellExecute = false,
+        })!;
         var output = (await shell.StandardOutput.ReadToEndAsync()).TrimEnd().Split('\n');
         Assert.That(output[0], Does.Contain(command == "judge" ? "a review" : "written"));
         return output[^1].Split(' ').Sum(time => double.Parse(time, CultureInfo.InvariantCulture));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -11,7 +12,7 @@ internal static class CauseGravity
 
     /// <summary>Whether a cause exposes data or keys, endangers a nonce, or loses a write. It always fails.</summary>
     public static bool IsGrave(Cause cause) => ListMechanisms(cause).Any(mechanism => IsGrave(mechanism, step: null))
-        || (cause.Known is null && (cause.First.Is(HistoryKinds.LostUpdate)
+        || (cause.Known is null && (cause.First.Is(HistoryKinds.LostUpdate) || cause.HasWrongFinalRead
             || cause.Parts.SelectMany(part => part.Steps ?? []).Append(cause.First.Diagnosis)
                 .Any(step => IsGrave(cause.Mechanism, step))));
 
@@ -27,7 +28,7 @@ internal static class CauseGravity
         && (mechanism.Scope == MechanismScope.Key
             || (kind.CanBeQuarantined && FindingHarms.Of(name) == Harm.WrongAnswer))));
 
-    private static IEnumerable<string> ListMechanisms(Cause cause) => cause.Known is null
+    private static ImmutableArray<string> ListMechanisms(Cause cause) => cause.Known is null
         ? [cause.Mechanism, .. cause.Parts.Select(part => part.Mechanism), .. cause.Consequences]
         : cause.NotAccepted;
 }

@@ -122,6 +122,7 @@ internal sealed class NamedBuildsTests : IDisposable
         {
             WorkingDirectory = _folder.Path,
             RedirectStandardOutput = true,
+            UseShellExecute = false,
         })!;
         var output = shell.StandardOutput.ReadToEnd();
         shell.WaitForExit();

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
-using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;

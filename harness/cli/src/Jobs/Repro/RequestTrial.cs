@@ -144,6 +144,12 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             };
         }
 
+        return Conclude(check, model, hasRaced, lines);
+    }
+
+    /// <summary>Decides a round in which every reply was as expected.</summary>
+    private ReproResult Conclude(LifeCheck check, RoundModel? model, bool hasRaced, List<string> lines)
+    {
         _isFinal = check.Doubt is not null;
         if (check.Doubt is { } doubt)
             return new(Verdict.Unknown, $"the life did not reach its subject: {doubt}") { Details = Shorten(lines) };

@@ -89,6 +89,15 @@ internal sealed class CauseSortingTests : IDisposable
         Assert.That(Merge().Verdict, Is.EqualTo(verdict));
     }
 
+    [TestCase(false, ExpectedResult = CauseClass.SeenOnce)]
+    [TestCase(true, ExpectedResult = CauseClass.Grave)]
+    public CauseClass An_unexplained_final_read_counts_as_a_lost_write(bool isFinal)
+    {
+        var cause = Read("emptied-set").Causes.Single(one => CauseSorting.Name(one) == Del);
+
+        return CauseSorting.Sort([cause with { HasWrongFinalRead = isFinal }], [OnNeither]);
+    }
+
     [Test]
     public void Without_a_last_good_build_a_new_cause_fails()
     {

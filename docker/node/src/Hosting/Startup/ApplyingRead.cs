@@ -2,7 +2,7 @@ using Elastickv.Node.Configuration;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Entries;
 
-namespace Elastickv.Node.Hosting.Upstream;
+namespace Elastickv.Node.Hosting.Startup;
 
 /// <summary>
 /// Upstream reads its sidecar before it applies a key change, so a test can hold it there. The upstream profile opens
