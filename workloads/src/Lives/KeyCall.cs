@@ -55,4 +55,14 @@ internal sealed record KeyCall(KeyVerb Verb) : ClusterStep
         "twin2" => CollidingIds.Find("n2"),
         _ => name,
     };
+
+    /// <summary>Checks whether at most one of this call and another can make its change.</summary>
+    public bool Excludes(KeyCall other) => (Verb, other.Verb) switch
+    {
+        (KeyVerb.Bootstrap, KeyVerb.Bootstrap) =>
+            (Key ?? 1, Dek, RaftDek) != (other.Key ?? 1, other.Dek, other.RaftDek),
+        (KeyVerb.RotateStorage or KeyVerb.RotateRaft, KeyVerb.RotateStorage or KeyVerb.RotateRaft) =>
+            Key == other.Key && Dek != other.Dek,
+        _ => IsCutover && Verb == other.Verb,
+    };
 }

@@ -84,8 +84,12 @@ internal sealed class Life
         _ => "",
     } + (Stage is "" ? "N" : Stage);
 
-    /// <summary>The names of the faults that have not been repaired, in order.</summary>
-    public ImmutableArray<string> Input => [.. ListFaults().Select(fault => fault.Step.Name).Reverse()];
+    /// <summary>The names of the windows, and of the faults that have not been repaired, in order.</summary>
+    public ImmutableArray<string> Input =>
+    [
+        .. (HasVoters ? ListPrefixes().Where(life => life.Step.Action is ClusterStep.Window) : [])
+            .Union(Enumerable.Reverse(ListFaults())).Select(fault => fault.Step.Name),
+    ];
 
     /// <summary>Whether the step <c>repair</c> would undo all damage. Planted entries and rows stay.</summary>
     public bool CanBeRepaired => IsDamaged && !Then("repair").IsDamaged && ListFaults().TrueForAll(fault =>

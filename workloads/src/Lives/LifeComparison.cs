@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Features;
@@ -22,7 +23,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(15), ProgressPause = TimeSpan.FromSeconds(30);
 
     /// <summary>The usual time of tier 0, the known bugs' lives and the guard cases, on two cores.</summary>
-    private static readonly TimeSpan UsualMinimum = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan UsualMinimum = TimeSpan.FromMinutes(5);
 
     /// <summary>The usual time of tier 0 and the known bugs' lives in containers, on two cores.</summary>
     private static readonly TimeSpan UsualBeforeLimitedGuards = TimeSpan.FromMinutes(6);
@@ -55,6 +56,9 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// </summary>
     public TimeSpan? GuardTime { get; init; }
 
+    /// <summary>The lanes for the guard cases of voters, which mostly wait. They include the usual lanes.</summary>
+    public IReadOnlyList<LifeLane> WindowLanes { get => field ?? lanes; init; }
+
     /// <summary>Where the trials and the files of findings are stored; null for nowhere.</summary>
     public LifeLog? Log { get; init; }
 
@@ -81,7 +85,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         var report = new LifeReport(findings, empty, Approvals) { KeepFiles = trial => Log?.KeepFiles(trial) };
         _replays = new LifeReplays(findings, report, Record, Print) { Proven = Proven };
         (_explorer, _began) = (new LifeExplorer(empty.Seed), time.GetTimestamp());
-        lanes.ToList().ForEach(lane => lane.BaseLacks = lanes[0].BaseLacks);
+        WindowLanes.ToList().ForEach(lane => lane.BaseLacks = lanes[0].BaseLacks);
         await using var ticker =
             time.CreateTimer(_ => Print(DescribeProgress()), state: null, ProgressPause, ProgressPause);
 
@@ -116,10 +120,42 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <summary>Runs the lives of open bugs, which show their fixes, and then the guard cases.</summary>
     private async Task RunRequiredAsync(CancellationToken stop)
     {
-        var phases = GuardTime is null ? Guards.Select(one => one.Phase).DistinctBy(one => $"{one}") : [];
+        var (usual, windows) = (Guards.Where(one => !one.Life.HasVoters), Guards.Where(one => one.Life.HasVoters));
+        var phases = GuardTime is null ? usual.Select(one => one.Phase).DistinctBy(one => $"{one}") : [];
         await RunListedAsync(LifeBugs.ListShortest(bugs.Open).Concat(phases), isDue: false, stop);
         _casesBegan = time.GetTimestamp();
-        await ForEachAsync(Guards, (one, lane) => RunGuardAsync(one, lane, stop), isDue: false, stop);
+        await ForEachAsync(usual, (one, lane) => RunGuardAsync(one, lane, stop), isDue: false, stop);
+        if (GuardTime is null)
+            await RunWindowsAsync([.. windows], stop);
+    }
+
+    /// <summary>
+    /// Runs many windows at once, and checks them afterwards. Whether a reply comes before the release depends on a
+    /// free processor, so each difference is confirmed alone.
+    /// </summary>
+    private async Task RunWindowsAsync(List<GuardCase> windows, CancellationToken stop)
+    {
+        var phases = windows.Select(one => one.Phase).DistinctBy(phase => $"{phase}");
+        var left = new Queue<(Life Life, GuardCase? Case)>(windows.Select(one => (one.Life, (GuardCase?)one))
+            .Concat(phases.Select(phase => (phase, default(GuardCase)))));
+        var done = new ConcurrentQueue<List<LifeTrial>>();
+        await DispatchAsync(
+            lane => !IsOver() && left.TryDequeue(out var next) ? () => RunAsync(next.Life, next.Case, lane) : null,
+            stop,
+            WindowLanes);
+
+        // A change that a phase already shows hides its effects in the windows.
+        foreach (var trials in done.OrderBy(trials => trials[0].Life.Depth))
+            await CheckAsync(trials, lanes[0], stop);
+        await lanes[0].StopAsync(stop);
+
+        async Task RunAsync(Life life, GuardCase? guard, LifeLane lane)
+        {
+            var trials = await _replays.RunStepsAsync(life, guard?.Phase.Depth ?? -1, lane, stop);
+            done.Enqueue(trials);
+            if (guard is not null)
+                CountCase(trials[^1]);
+        }
     }
 
     /// <param name="isDue">Whether the items are run even if the time is up.</param>
@@ -182,6 +218,11 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         var trials = await _replays.RunStepsAsync(guard.Life, guard.Phase.Depth, lane, stop);
         var last = trials[^1];
         await CheckAsync(trials, lane, stop);
+        CountCase(last);
+    }
+
+    private void CountCase(LifeTrial last)
+    {
         lock (_taken)
         {
             _cases++;
@@ -212,12 +253,14 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     }
 
     /// <summary>Assigns jobs to idle workers until none is left. A finished job may create new ones.</summary>
-    private async Task DispatchAsync(Func<LifeLane, Func<Task>?> findJob, CancellationToken stop)
+    private async Task DispatchAsync(
+        Func<LifeLane, Func<Task>?> findJob, CancellationToken stop, IReadOnlyList<LifeLane>? workers = null)
     {
         var running = new Dictionary<LifeLane, Task>();
         do
         {
-            foreach (var lane in lanes.Where(lane => running.GetValueOrDefault(lane)?.IsCompletedSuccessfully != false))
+            foreach (var lane in (workers ?? lanes)
+                .Where(lane => running.GetValueOrDefault(lane)?.IsCompletedSuccessfully != false))
             {
                 running.Remove(lane);
                 if (findJob(lane) is { } job)

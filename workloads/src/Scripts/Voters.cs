@@ -100,13 +100,21 @@ internal sealed class Voters(StepContext step)
     }
 
     /// <summary>
-    /// Gives n1 the time to fail too. An entry that halts one node halts all, but how many apply it is a race, so an
-    /// outcome names only the first node that has failed.
+    /// After a failure, gives n1 the time to fail too, and then kills the others. An entry that halts one node halts
+    /// all, but how many apply it is a race, so an outcome names only the first node that has failed.
     /// </summary>
-    public Task AwaitFirstFailureAsync() => Repeat.UntilAsync(
-        async stop => step.CanServe || step.Nodes[0].HasFailed
-            || (await step.Nodes[0].FindStatusAsync(0, step.Timeout, stop) is var _ && step.Nodes[0].HasFailed),
-        Poll, 2 * StepContext.TimerPeriod, TimeProvider.System, step.Stop);
+    public async Task AwaitFirstFailureAsync()
+    {
+        var first = step.Nodes[0];
+        await Repeat.UntilAsync(
+            async stop => step.CanServe || first.HasFailed
+                || (await first.FindStatusAsync(0, step.Timeout, stop) is var _ && first.HasFailed),
+            Poll, 2 * StepContext.TimerPeriod, TimeProvider.System, step.Stop);
+
+        // Their open streams would block its exit (U-50).
+        foreach (var node in step.Nodes.Skip(1).Where(_ => first.HasFailed))
+            await node.Node.KillAsync(step.Stop);
+    }
 
     /// <summary>Checks the disk of every node, and reads the writes that intruded on a key change.</summary>
     public async Task AuditAsync()

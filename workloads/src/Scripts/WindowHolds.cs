@@ -29,6 +29,12 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
     /// <summary>The answer to the operation's call, once <see cref="OpenAsync"/> has sent it.</summary>
     public Task<string>? Answer { get; private set; }
 
+    /// <summary>A sidecar without keys. The read of a bootstrap can be held only if there is a file.</summary>
+    private static ReadOnlySpan<byte> EmptySidecar => """
+        {"version":2,"raft_applied_index":0,"storage_envelope_active":false,"raft_envelope_cutover_index":0,
+         "active":{"storage":0,"raft":0},"keys":{}}
+        """u8;
+
     /// <summary>Returns whether the operation was caught.</summary>
     /// <param name="send">Sends the operation's call; null if the operation is a restart.</param>
     /// <exception cref="NotSupportedException">The driver has no such hold.</exception>
@@ -85,8 +91,7 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
         if (window.Hold != Hold.Apply)
             return;
 
-        // A bootstrap reads a sidecar only if there is one.
-        var content = SidecarFile.Of(step.State.Images[0])?.ReadContent().ToArray() ?? [.. """{"version":2}"""u8];
+        var content = SidecarFile.Of(step.State.Images[0])?.ReadContent().ToArray() ?? [.. EmptySidecar];
         await (_leases = new(step, Leader, content)).ParkTimerAsync();
     }
 

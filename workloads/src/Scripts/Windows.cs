@@ -9,8 +9,8 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>Holds a key change or a registration open, sends an intruder, and releases it.</summary>
 /// <remarks>
-/// <see cref="WindowHolds"/> opens the window. The outcome has each answer, and whether it came during the window or
-/// after it. The step misses its aim if the operation was not caught, the leader changed, or the machine was so slow
+/// <see cref="WindowHolds"/> opens the window. The outcome has each answer, and whether it waited for the
+/// release. The step misses its aim if the operation was not caught, the leader changed, or the machine was so slow
 /// that the nodes' own deadlines may have passed. The times are those with which elastickv was recorded.
 /// </remarks>
 internal sealed class Windows(StepContext step, ClusterStep.Window window)
@@ -91,13 +91,14 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     private async Task<Request> PrepareAsync(string name, KeyCall call, ScriptedNode node)
     {
         var (send, _) = await _calls.PrepareAsync(call, node);
-        return new(name, SendAsync) { Call = call };
+        var request = default(Request);
+        return request = new(name, timeout => KeyCalls.AnswerWithinAsync(SendAsync, timeout)) { Call = call };
 
         async Task<string> SendAsync(TimeSpan timeout)
         {
-            var summary = "";
-            var answer = await KeyCalls.AnswerWithinAsync(async limit => summary = await send(limit), timeout);
-            return answer == LifeOutcome.Accepted && call.IsCutover ? $"{answer}, {summary}" : answer;
+            var summary = await send(timeout);
+            request!.Summary = call.IsCutover ? summary : null;
+            return summary;
         }
     }
 
@@ -210,8 +211,12 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     {
         foreach (var (request, isEarly, answer) in all)
         {
-            var when = isEarly ? "during" : "after";
-            step.Outcome.Add(LifeOutcome.Answer, $"{request.Name}, {when} the hold: {answer}");
+            step.Outcome.Add(LifeOutcome.Answer, $"{request.Name}: {answer}");
+            step.Outcome.Add(LifeOutcome.Answer, isEarly ? [] : [$"{request.Name} waits for the release"]);
+
+            // After a pause, the calls race for the leader's lock.
+            var reporter = window.Hold == Hold.Pause ? "one call" : request.Name;
+            step.Outcome.Add(LifeOutcome.Answer, request.Summary is { } said ? [$"{reporter} reports {said}"] : []);
             if (answer == StepContext.NoAnswer && !(request == operation && window.Expires))
                 step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
             if (answer == LifeOutcome.Unimplemented
@@ -219,14 +224,11 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
                 step.Lack(request.Call is { } call ? KeyCall.Spell(call.Verb) : "rewrite");
         }
 
-        var accepted = all.FindAll(one => one.Answer.StartsWith(LifeOutcome.Accepted, StringComparison.Ordinal));
-        if (accepted.FindAll(one => one.Request.Call is not null) is [var first, var second]
-            && Exclude(first.Request.Call!, second.Request.Call!)
-            && !KeyChangeCall.FoundActive(first.Answer) && !KeyChangeCall.FoundActive(second.Answer))
-        {
+        var accepted = all.FindAll(one => one.Answer == LifeOutcome.Accepted);
+        var claimed = accepted.Where(one => !KeyChangeCall.FoundActive(one.Request.Summary))
+            .Select(one => one.Request.Call).OfType<KeyCall>().ToList();
+        if (claimed is [var first, var second] && first.Excludes(second))
             step.Outcome.Add(LifeOutcome.Violations, LifeViolations.ChangedTwice);
-            step.Outcome.Evidence.AddFailure("both calls", $"{first.Answer}; {second.Answer}");
-        }
 
         // A call that was answered before the writes were sent binds them too.
         foreach (var (request, _, _) in accepted.Where(one => one.IsEarly || one.Request.Call is null))
@@ -234,16 +236,6 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         foreach (var (request, _, _) in accepted.Where(one => !one.IsEarly && one.Request.Call is not null))
             Acknowledge(request);
     }
-
-    /// <summary>Checks whether only one of two calls can make its change.</summary>
-    private static bool Exclude(KeyCall first, KeyCall second) => (first.Verb, second.Verb) switch
-    {
-        (KeyVerb.Bootstrap, KeyVerb.Bootstrap) =>
-            (first.Key, first.Dek, first.RaftDek) != (second.Key, second.Dek, second.RaftDek),
-        (KeyVerb.RotateStorage or KeyVerb.RotateRaft, KeyVerb.RotateStorage or KeyVerb.RotateRaft) =>
-            first.Key == second.Key && first.Dek != second.Dek,
-        _ => first.IsCutover && first.Verb == second.Verb,
-    };
 
     private void Acknowledge(Request request)
     {
@@ -299,5 +291,8 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         public KeyCall? Call { get; init; }
 
         public ClientWrite? Write { get; init; }
+
+        /// <summary>What the reply to a cutover says.</summary>
+        public string? Summary { get; set; }
     }
 }

@@ -60,6 +60,16 @@ internal sealed class RecordedWindowsTests
     public void No_bug_excuses_a_neighbour_of_its_case(string text, string violation) =>
         Assert.That(LifeBugs.Find(KnownIssueFile.ShippedIssues, Rows[text].Life, violation), Is.Null);
 
+    [TestCase("enable-storage", "enable-storage group=2", ExpectedResult = true)]
+    [TestCase("enable-storage", "enable-raft", ExpectedResult = false)]
+    [TestCase("bootstrap", "bootstrap key=1", ExpectedResult = false)]
+    [TestCase("bootstrap", "bootstrap raft-dek=7", ExpectedResult = true)]
+    [TestCase("rotate-raft", "rotate-raft", ExpectedResult = false)]
+    [TestCase("rotate-raft", "rotate-raft key=7", ExpectedResult = false)]
+    [TestCase("rotate-raft", "rotate-storage dek=8", ExpectedResult = true)]
+    public bool Only_conflicting_calls_cannot_both_make_their_change(string first, string second) =>
+        GuardSteps.ParseCall(first.Split(' '))!.Excludes(GuardSteps.ParseCall(second.Split(' '))!);
+
     [TestCase("lone, hold append bootstrap", "begin the life with voters")]
     [TestCase("voters, hold append bootstrap send bootstrap group=2", "begin the life with voter-groups")]
     [TestCase("voters, stop-follower", "begin the life with pair")]

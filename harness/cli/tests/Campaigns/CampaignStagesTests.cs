@@ -192,10 +192,10 @@ internal sealed class CampaignStagesTests
     [Test]
     public async Task A_nightly_announces_the_time_of_all_its_stages() => Assert.That(
         await PlanAsync("nightly", "--generator", "classic", "--no-scenarios", "--budget", "30m"),
-        Does.Contain("about 44 min in all")
-            .And.Contain("time: lives 4 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
+        Does.Contain("about 45 min in all")
+            .And.Contain("time: lives 5 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
 
-    [TestCase("pull-request --against /bin/false", "time: answers 6 min,")]
+    [TestCase("pull-request --against /bin/false", "time: answers 7 min,")]
     [TestCase("nightly --generator classic --budget 10m", "time: lives 1 min,")]
     [TestCase("nightly --generator classic --budget 1h", "time: lives 6 min,")]
     public async Task The_announced_time_includes_guard_cases_that_overrun(string words, string time) =>

@@ -1,4 +1,7 @@
+using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
@@ -10,39 +13,41 @@ internal sealed class LiveWindowTests
 {
     private const string Encrypted = "voters, bootstrap, enable-storage";
 
-    /// <summary>Each defect is a bug that elastickv once had.</summary>
-    [TestCase("rewrites-unregistered", $"{Encrypted}, hold request rotate-storage send rewrite", "rewrite, during")]
+    /// <summary>Each defect is a bug that elastickv once had. Only one of the two builds shows the sign.</summary>
+    [TestCase("rewrites-unregistered", $"{Encrypted}, hold request rotate-storage send rewrite", "the rewrite waits")]
     [TestCase(
         "lock-per-port",
         "voter-groups, bootstrap, hold append enable-storage send enable-storage group=2",
-        "second call, after the hold: FailedPrecondition")]
-    [TestCase("registry-not-asked", $"{Encrypted}, hold reply restart-follower send clients", "RawPut at n2, after")]
+        "the second call: FailedPrecondition")]
+    [TestCase("registry-not-asked", $"{Encrypted}, hold reply restart-follower send clients", "RawPut at n2 waits")]
     [TestCase(
         "startup-rotation-fails-writes",
         $"{Encrypted}, hold append startup-rotation send clients",
-        "PutItem at n2, during")]
+        "PutItem at n2: accepted")]
     [TestCase("registration-passes-barrier", $"{Encrypted}, hold append unregistered enable-raft", "cleartext-entry")]
     public async Task A_window_shows_a_past_bug(string defect, string life, string sign)
     {
-        var outcomes = await Task.WhenAll(RunAsync(life, defect), RunAsync(life, defect: null));
+        var outcomes = await Task.WhenAll(RunAsync(life, defect), RunAsync(life, defect: ""));
 
-        Assert.That($"{outcomes[0]}", Does.Contain(sign));
-        Assert.That($"{outcomes[1]}", Does.Not.Contain(sign));
+        Assert.That(outcomes.Select(outcome => $"{outcome}"), Has.One.Contains(sign));
         Assert.That(outcomes[1][LifeOutcome.Violations], Is.Empty);
     }
 
     [Test]
     public async Task A_step_that_holds_nothing_says_so_until_the_end_of_its_life()
     {
-        var outcome = await RunAsync("voters, bootstrap, hold fanout rotate-raft send clients, write", defect: null);
+        var outcome = await RunAsync("voters, bootstrap, hold fanout state send clients, write", defect: "");
 
         Assert.That(outcome[LifeOutcome.Missed], Is.EqualTo(["nothing was held"]));
     }
 
-    private static async Task<LifeOutcome> RunAsync(string life, string? defect)
+    private static async Task<LifeOutcome> RunAsync(string life, string defect)
     {
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = LiveLifeTests.CreateRunner(disks.Path, defect);
+        await using var runner = LifeSession.CreateRunner(
+            Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null),
+            RandomPlans.Defaults with { NodeEnv = RandomPlans.Defaults.NodeEnv.Add("ELASTICKV_DEFECT", defect) },
+            disks.Path);
         return await runner.RunAsync(Life.Parse(life), TrialKind.First, CancellationToken.None);
     }
 }

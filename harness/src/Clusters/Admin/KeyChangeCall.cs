@@ -20,7 +20,8 @@ internal sealed record KeyChangeCall(EncryptionEntryKind Kind, ImmutableArray<Wr
     public DataKey? Raft { get; init; }
 
     /// <summary>Checks whether a summary says that the cutover had been made before.</summary>
-    public static bool FoundActive(string summary) => summary.EndsWith($"{Active}{true}", StringComparison.Ordinal);
+    public static bool FoundActive(string? summary) =>
+        summary?.EndsWith($"{Active}{true}", StringComparison.Ordinal) == true;
 
     /// <summary>Returns the index of the log entry and, for a cutover, what the leader found.</summary>
     /// <exception cref="GrpcException">The node refuses the call, or does not answer in time.</exception>

@@ -86,8 +86,8 @@ internal sealed partial class StepComparison
         return new(_trial, direction, Subject, direction == Direction.New ? Life.Step.Name : NameInput(direction))
         {
             Field = _course.Runs && _oldCourse.Field != LifeOutcome.Answer ? _oldCourse.Field : _course.Field,
-            Old = $"{_oldCourse}",
-            Now = $"{_course}",
+            Old = _oldCourse.Describe(beside: _course),
+            Now = _course.Describe(beside: _oldCourse),
             IsIn = outcome => new StepCourse(outcome).IsSameAs(_course),
             Forks = true,
             IsRefusal = direction is Direction.Safer or Direction.Stricter && now is Ending.Refuses or Ending.Exits,

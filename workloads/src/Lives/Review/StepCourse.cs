@@ -9,6 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Lives.Review;
 internal sealed partial class StepCourse
 {
     private const string NoAnswer = "no answer";
+    private const int MaxQuotedCalls = 4;
 
     private readonly LifeOutcome _outcome;
 
@@ -114,6 +115,14 @@ internal sealed partial class StepCourse
         _ => string.Join("; ", Calls.Select(call => call.Key is "" ? call.Value : $"{call.Key}: {call.Value}")
             .Concat(_outcome[LifeOutcome.Writes]).DefaultIfEmpty(LifeOutcome.Runs)),
     };
+
+    /// <summary>Quotes the node's words. Of a window's many replies, it leaves out those of both builds.</summary>
+    public string Describe(StepCourse beside) => Calls.Count <= MaxQuotedCalls || !Runs ? $"{this}"
+        : !beside.Runs ? LifeOutcome.Runs
+        : string.Join("; ", ListReplies().Except(beside.ListReplies(), StringComparer.Ordinal)
+            .DefaultIfEmpty(LifeOutcome.Runs));
+
+    private IEnumerable<string> ListReplies() => _outcome[LifeOutcome.Answer].Concat(_outcome[LifeOutcome.Writes]);
 
     private Ending? EndCall(string name) => Calls.GetValueOrDefault(name) switch
     {

@@ -20,6 +20,9 @@ internal static class LifeSession
 {
     private const int MaxLanes = 8;
 
+    /// <summary>A window keeps a core busy for about a twentieth of its time.</summary>
+    private const int WindowsPerCore = 18, MaxWindows = 72;
+
     /// <summary>
     /// The maximum number of parallel test workers with Docker. Each needs six networks, and an Engine has about 30.
     /// </summary>
@@ -53,7 +56,8 @@ internal static class LifeSession
         using var disks = TemporaryFolder.Create("lives");
 
         var features = new FeatureLives(request.Features ?? await SurveyAsync(request, $"{disks.Path}/probe", stop));
-        var lanes = Enumerable.Range(1, CountLanes(request, print)).Select(lane => new LifeLane(
+        var count = CountLanes(request, print);
+        var lanes = Enumerable.Range(1, Math.Max(count, CountWindowLanes(request, stored))).Select(lane => new LifeLane(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
             stored)).ToList();
@@ -61,17 +65,14 @@ internal static class LifeSession
         var bugs = new LifeBugs([.. open], request.Catalogue.Fixed) { Gone = [.. request.Proved] };
         var approvals = request.Approved?.Lines ?? [];
         using var log = new LifeLog(folder, empty, bugs, approvals);
-        var comparison = new LifeComparison(lanes, bugs, TimeProvider.System)
+        var comparison = new LifeComparison(lanes[..count], bugs, TimeProvider.System)
         {
+            WindowLanes = lanes,
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,
             Features = features,
-            Guards =
-            [
-                .. features.Cases,
-                .. GuardTable.Cases.Where(one => !one.Life.HasVoters && (request.SendsAll || !one.IsNightly)),
-            ],
+            Guards = [.. features.Cases, .. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly)],
             GuardTime = request.GuardTime,
             Log = log,
             Approvals = approvals,
@@ -117,5 +118,25 @@ internal static class LifeSession
             MachineResources.TemporaryDisk,
         ]);
         return check.FitJobs(Math.Min(wanted, MaxLanes), request.Base is null ? 2 : 4, print);
+    }
+
+    /// <summary>Counts the lanes for windows. A lane starts no cluster until it is used.</summary>
+    private static int CountWindowLanes(TwinRequest request, IStoredOutcomes? stored)
+    {
+        if (request.Node.Driver == RunSubject.DockerDriver)
+            return 0;
+        var first = GuardTable.Cases.First(one => one.Life.HasVoters).Life;
+        var builds = request.Base is null || stored?.Has($"{first}") == true ? 1 : 2;
+
+        // Each lane keeps the ports and proxies of up to three clusters open.
+        var check = new MachineCheck(
+        [
+            MachineResources.OpenFiles with { Usual = 100 },
+            MachineResources.Memory with { Usual = 64 << 20 },
+            MachineResources.Threads,
+            MachineResources.TemporaryDisk,
+        ]);
+        var wanted = Math.Min(WindowsPerCore * Environment.ProcessorCount, MaxWindows) / builds;
+        return check.FitJobs(wanted, nodes: 2 * builds, print: _ => { });
     }
 }

@@ -5,7 +5,7 @@ using Elastickv.Node.StateMachine.Rollout;
 
 namespace Elastickv.Node.Defects.Upstream.Fixed;
 
-/// <summary>Defect: during the startup rotation of a new leader, clients' writes get an internal error.</summary>
+/// <summary>Defect: during the startup rotation of a new leader, clients' writes get the wrong answer.</summary>
 internal sealed class StartupRotationFails() : Plantable("startup-rotation-fails-writes")
 {
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Kek), nameof(NodeSeams.Cipher)];
