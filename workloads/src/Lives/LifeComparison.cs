@@ -31,6 +31,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
     private int _steps, _equal, _decrypted, _longest, _tier, _cases, _skippedCases;
+    private int? _stepsBeforeBasic;
     private long _began;
     private long? _casesBegan;
     private bool _hasRunListed;
@@ -92,6 +93,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         // An approval counts only while its example shows the change, and a fixed bug must never come back unseen.
         await ForEachAsync(Approvals, (line, lane) => RunExampleAsync(line, findings, lane, stop), isDue: true, stop);
         await RunListedAsync(LifeBugs.ListShortest(bugs.Closed), isDue: true, stop);
+        _stepsBeforeBasic = _steps;
         await ForEachAsync(
             Life.Worlds.Select(Life.Parse), (start, lane) => ExtendAsync([start], lane, stop), isDue: false, stop);
         while (_tier <= LastTier && !IsOver())
@@ -245,7 +247,14 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         }
 
         var left = Estimate(Budget, MayOverrun && !_hasRunListed, GuardTime) - time.GetElapsedTime(_began);
-        return $"{_steps} steps, now in tier {_tier}{FormatLeft(left)}";
+        if (_tier > 0)
+            return $"{_steps} steps, with all basic ones{FormatLeft(left)}";
+        lock (_taken)
+        {
+            var basic = _steps - (_stepsBeforeBasic ?? _steps);
+            var total = Math.Max(basic, LifeExplorer.CountBasicSteps(_explorer.Unsupported));
+            return $"{basic} of {total} basic steps{FormatLeft(left)}";
+        }
 
         static string FormatLeft(TimeSpan span) => span <= TimeSpan.Zero ? ""
             : span.TotalSeconds < 90 ? $", {span.TotalSeconds:0} s left"

@@ -28,6 +28,28 @@ internal sealed class LifeExplorer(ulong seed)
     /// <summary>The names of the steps that the builds do not implement.</summary>
     public SortedSet<string> Unsupported { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Counts the steps of tier 0 for a build that accepts every valid step, and refuses each fault.</summary>
+    /// <param name="lacking">The names of the steps that the build does not implement.</param>
+    public static int CountBasicSteps(IEnumerable<string> lacking)
+    {
+        var (explorer, count) = (new LifeExplorer(seed: 1), 0);
+        explorer.Unsupported.UnionWith(lacking);
+        for (var batch = Life.Worlds.Select(Life.Parse).ToList(); batch is not []; batch = explorer.Take(0, explorer))
+        {
+            foreach (var first in batch)
+            {
+                for (var life = first; life is not null; count++)
+                {
+                    var exit = life is { Step.IsFault: true, Stage: not "" } ? life.Step.Name : null;
+                    explorer.Add(life, exit, explorer);
+                    life = exit is null ? LifeOffers.FindFollowUp(life) : null;
+                }
+            }
+        }
+
+        return count;
+    }
+
     /// <summary>Queues a completed test for extension by further steps.</summary>
     /// <param name="exit">The signature of the node's exit or refusal; null if it runs.</param>
     public void Add(Life life, string? exit, object lane)

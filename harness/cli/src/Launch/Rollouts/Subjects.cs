@@ -91,7 +91,8 @@ internal static class Subjects
     /// Returns the digest under which a build's results may be used again. That of a wrapper also covers the programs
     /// that it starts.
     /// </summary>
-    public static async Task<string?> IdentifyAsync(RunSubject subject, EngineAddress? engine, CancellationToken stop) =>
+    public static async Task<string?> IdentifyAsync(
+        RunSubject subject, EngineAddress? engine, CancellationToken stop) =>
         subject is { Driver: RunSubject.ProcessDriver, IsNamed: true } && NamedBuilds.Pin(subject.Node) is { } named
             ? Sha256 + named.WholeDigest
             : await DigestAsync(subject, engine, stop);
