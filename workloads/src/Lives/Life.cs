@@ -23,12 +23,13 @@ internal sealed class Life
         Fault = step.IsFault ? this : parent?.Fault;
         IsDamaged = (step.IsFault && !step.IsHarmless) || (parent?.IsDamaged == true && !IsRepair());
         IsStopped = step.Action is ClusterStep.Stop || (parent?.IsStopped == true && !step.IsStart);
-        Stage = (parent?.Stage ?? "", (step.Action as KeyCall)?.Verb) switch
+        Phase = (parent?.Phase ?? LifePhase.Clear, (step.Action as KeyCall)?.Verb) switch
         {
-            ("", KeyVerb.Bootstrap) => "B",
-            ("B", KeyVerb.EnableStorage) => "BS",
-            ("B", KeyVerb.EnableRaft) when Size.Groups == 1 => "BR",
-            ("BR", KeyVerb.EnableStorage) or ("BS", KeyVerb.EnableRaft) when Size.Groups == 1 => "BSR",
+            (LifePhase.Clear, KeyVerb.Bootstrap) => LifePhase.Bootstrapped,
+            (LifePhase.Bootstrapped, KeyVerb.EnableStorage) => LifePhase.StorageOnly,
+            (LifePhase.Bootstrapped, KeyVerb.EnableRaft) when Size.Groups == 1 => LifePhase.RaftOnly,
+            (LifePhase.RaftOnly, KeyVerb.EnableStorage) => LifePhase.Encrypted,
+            (LifePhase.StorageOnly, KeyVerb.EnableRaft) when Size.Groups == 1 => LifePhase.Encrypted,
             var (same, _) => same,
         };
     }
@@ -64,8 +65,16 @@ internal sealed class Life
     /// <summary>Whether every node has been killed, so that the steps only change the copies of their files.</summary>
     public bool IsStopped { get; }
 
-    /// <summary>The rollout's progress: B for the bootstrap, S and R for the storage and raft cutovers.</summary>
-    public string Stage { get; }
+    public LifePhase Phase { get; }
+
+    public bool HasKeys => Phase != LifePhase.Clear;
+
+    public bool EncryptsStorage => Phase is LifePhase.StorageOnly or LifePhase.Encrypted;
+
+    public bool EncryptsLog => Phase is LifePhase.RaftOnly or LifePhase.Encrypted;
+
+    /// <summary>The phase as text: B for the bootstrap, S and R for the storage and raft cutovers.</summary>
+    public string Stage => (HasKeys ? "B" : "") + (EncryptsStorage ? "S" : "") + (EncryptsLog ? "R" : "");
 
     /// <summary>Whether the subject has a leader.</summary>
     public bool IsPair => Size.Nodes > 1;
@@ -82,7 +91,7 @@ internal sealed class Life
         VoterGroups => "W",
         ThreeVoters => "T",
         _ => "",
-    } + (Stage is "" ? "N" : Stage);
+    } + (HasKeys ? Stage : "N");
 
     /// <summary>The names of the windows, and of the faults that have not been repaired, in order.</summary>
     public ImmutableArray<string> Input =>
@@ -108,7 +117,7 @@ internal sealed class Life
 
     /// <summary>Whether the last step is a rotation that does not wait for the follower to register.</summary>
     public bool LeavesRegistrationOpen =>
-        IsPair && Step.Name == "rotate-storage" && Stage.Contains('S') && !IsFollowerDown;
+        IsPair && Step.Name == "rotate-storage" && EncryptsStorage && !IsFollowerDown;
 
     /// <exception cref="FormatException">A step is unknown or out of place.</exception>
     public static Life Parse(string text)
@@ -219,6 +228,9 @@ internal sealed class Life
     /// <summary>Checks whether any step later than step <c>after</c> has this name or first word.</summary>
     public bool Has(string step, int after = -1) =>
         Depth > after && (Step.Name == step || Step.Verb == step || Parent?.Has(step, after) == true);
+
+    /// <summary>Checks whether any step is named after this call.</summary>
+    public bool Has(KeyVerb call) => Has(KeyCall.Spell(call));
 
     /// <summary>
     /// Formats the steps for matching against known issues' trigger patterns. A step that restores old files also lists

@@ -43,8 +43,8 @@ internal static class LifeOffers
         var change = steps.FindLast(one => one.Step.ChangesKeys);
         return
         [
-            $"rotated {life.Has("rotate-storage")} {life.Has("rotate-raft")}",
-            $"epoch {Math.Min(2, steps.Count(one => one is { Step.IsStart: true, Stage: not "" }))}",
+            $"rotated {life.Has(KeyVerb.RotateStorage)} {life.Has(KeyVerb.RotateRaft)}",
+            $"epoch {Math.Min(2, steps.Count(one => one is { Step.IsStart: true, HasKeys: true }))}",
             $"snapshot {life.Has("snapshot")} {life.Has("snapshot", change?.Depth ?? 0)}",
             $"process {life.LastStart.Stage} {life.LastStart.Step.Has("rotating")}",
             $"data since {steps.Find(one => one.IsWritten)?.Stage ?? "never"}",
@@ -60,9 +60,9 @@ internal static class LifeOffers
     private static bool IsCore(Life next)
     {
         var life = next.Parent!;
-        if (life.Stage != (life.World == Life.Groups ? "BS" : "BSR"))
-            return life.IsWritten && next.Stage != life.Stage && next.Stage != "BR";
-        var since = ListChanges(life, life.ListPrefixes().Find(one => one.Stage == life.Stage)!.Depth);
+        if (life.Phase != (life.World == Life.Groups ? LifePhase.StorageOnly : LifePhase.Encrypted))
+            return life.IsWritten && next.Phase != life.Phase && next.Phase != LifePhase.RaftOnly;
+        var since = ListChanges(life, life.ListPrefixes().Find(one => one.Phase == life.Phase)!.Depth);
         return life.IsWritten && (since is [] || life.IsFollowerDown
             || next.Step.Name is "retire-storage" or "restart next-kek"
             || (next.Step.Name, life.Step.Name, since.Count) is ("replace", "restart", 1)
@@ -83,7 +83,7 @@ internal static class LifeOffers
         from step in LifeSteps.All
         where life.IsWritten && (step.ChangesKeys || step.Name is "restart" or "snapshot")
         where !life.Has(step.Name, fault.Depth) && step.Words.Length == 1 && step.Rank(life) == 0
-        let isRollout = life.IsPair && fault.Stage is "" && fault.Step.Verb == "restart" && step.ChangesKeys
+        let isRollout = life.IsPair && !fault.HasKeys && fault.Step.Verb == "restart" && step.ChangesKeys
         select (life.Then(step), isRollout ? 1 : step.IsStart ? 2 : 3, "");
 
     private static IEnumerable<(Life Next, int Tier, string Detail)> ListUsual(Life life)
@@ -103,7 +103,7 @@ internal static class LifeOffers
                 foreach (var then in life.Parent?.ListPrefixes() ?? [])
                 {
                     var lacks = ListChanges(life, then.Depth);
-                    if (step.Has("sidecar") && (then.Stage is "" || lacks is [] or ["snapshot"]))
+                    if (step.Has("sidecar") && (!then.HasKeys || lacks is [] or ["snapshot"]))
                         continue;
                     var later = Math.Clamp(2 * (lacks.Count - 1), 0, 3) - (lacks is [_, "snapshot"] ? 1 : 0);
                     yield return (life.Then(step, then.Depth), tier + later, string.Join(' ', lacks));
@@ -128,13 +128,13 @@ internal static class LifeOffers
         // A start replays whatever came after the last write.
         { Name: "restart" or "restart rotating" } when !life.IsWritten => "unwritten",
         { Name: "restart" } when life.World == Life.Lone => life.Parent!.Step.Verb,
-        { Name: "restart" } when life.Stage is "BSR" => life.Step.Verb,
+        { Name: "restart" } when life.Phase is LifePhase.Encrypted => life.Step.Verb,
         { Name: "restart raised" } => $"{life.IsWritten}",
         { Verb: "retire-storage" or "retire-raft" } => $"{life.Has("rewrite")} {life.Has("snapshot")}",
 
         // After a restart, a call carries an epoch other than 0, and so does a member's row in the registry.
-        { Name: "replace" } => $"{life.LastStart.Stage is ""}",
-        { ChangesKeys: true } when life.World == Life.Lone && tier == 0 => $"{life.LastStart.Stage is ""}",
+        { Name: "replace" } => $"{!life.LastStart.HasKeys}",
+        { ChangesKeys: true } when life.World == Life.Lone && tier == 0 => $"{!life.LastStart.HasKeys}",
         _ => "",
     };
 
@@ -145,7 +145,7 @@ internal static class LifeOffers
     private static List<string> ListChanges(Life life, int after) =>
     [
         .. life.ListPrefixes(after)
-            .Where(one => one.Step.IsStart || one.Stage != one.Parent!.Stage
+            .Where(one => one.Step.IsStart || one.Phase != one.Parent!.Phase
                 || one.Step.Verb is not ("write" or "wait" or "stop-follower" or "enable-storage" or "enable-raft"))
             .Select(one => one.Step.Has("rotating") ? one.Step.Name : one.Step.Verb)
             .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal),

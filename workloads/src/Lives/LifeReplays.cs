@@ -210,7 +210,7 @@ internal sealed class LifeReplays(
         {
             // Without its bootstrap, a life's other key changes are invalid calls.
             if (life.Remove(depth) is { } shorter
-                && !(shorter.Stage is "" && shorter.ListPrefixes().Exists(one => one.Step.ChangesKeys)))
+                && !(!shorter.HasKeys && shorter.ListPrefixes().Exists(one => one.Step.ChangesKeys)))
                 await TryAsync(shorter);
         }
 

@@ -36,11 +36,15 @@ internal static class LifeSteps
 
     private static IEnumerable<LifeStep> ListKeyChanges() => new[]
     {
-        Call(KeyVerb.Bootstrap, life => If(life.Stage is "", life.World == Life.Groups ? 1 : 0)),
-        Call(KeyVerb.EnableStorage, life => life.Stage is "B" or "BR" ? 0 : Alone(life, 1)),
-        Call(KeyVerb.EnableRaft, life => life.Stage is "B" or "BS" ? 0 : Alone(life, 1)),
-        Call(KeyVerb.RotateStorage, life => If(life.Stage is not "", Early(life))),
-        Call(KeyVerb.RotateRaft, life => If(life.Stage is not "", Early(life))),
+        Call(KeyVerb.Bootstrap, life => If(!life.HasKeys, life.World == Life.Groups ? 1 : 0)),
+        Call(
+            KeyVerb.EnableStorage,
+            life => life.Phase is LifePhase.Bootstrapped or LifePhase.RaftOnly ? 0 : Alone(life, 1)),
+        Call(
+            KeyVerb.EnableRaft,
+            life => life.Phase is LifePhase.Bootstrapped or LifePhase.StorageOnly ? 0 : Alone(life, 1)),
+        Call(KeyVerb.RotateStorage, life => If(life.HasKeys, Early(life))),
+        Call(KeyVerb.RotateRaft, life => If(life.HasKeys, Early(life))),
     }.Select(step => step with { ChangesKeys = true });
 
     private static IEnumerable<LifeStep> ListCalls() =>
@@ -52,10 +56,14 @@ internal static class LifeSteps
             "bootstrap other-ids",
             "bootstrap with key ids 65537 and 300",
             new KeyCall(KeyVerb.Bootstrap) { Key = 65537, RaftKey = 300 },
-            life => If(life.Stage is "", life.World == Life.Groups ? 0 : 1)) { ChangesKeys = true },
+            life => If(!life.HasKeys, life.World == Life.Groups ? 0 : 1)) { ChangesKeys = true },
         new("snapshot", "take a snapshot, which compacts the log", new Snapshot(), life =>
             If(!life.Has("snapshot"), Early(life))),
-        new("stop-follower", "kill the follower", new KillFollower(), life => life.Stage is "B" or "BSR" ? 0 : 1)
+        new(
+            "stop-follower",
+            "kill the follower",
+            new KillFollower(),
+            life => life.Phase is LifePhase.Bootstrapped or LifePhase.Encrypted ? 0 : 1)
         {
             NeedsPair = true,
         },
@@ -64,24 +72,24 @@ internal static class LifeSteps
             "join colliding",
             "replace the follower by a member whose nonces would equal the leader's",
             new Join("twin"),
-            life => If(life.Stage is "BSR", Joining(life))) { NeedsPair = true, IsFault = true },
+            life => If(life.Phase is LifePhase.Encrypted, Joining(life))) { NeedsPair = true, IsFault = true },
         new("replace", "remove the follower, wipe it and add it again", new Join(null), Joining) { NeedsPair = true },
-        Call(KeyVerb.Register, life => If(life.Stage is not "", Alone(life, 1))) with
+        Call(KeyVerb.Register, life => If(life.HasKeys, Alone(life, 1))) with
         {
             Action = new KeyCall(KeyVerb.Register) { Who = "n5", Epoch = 1 },
         },
         new("rewrite", "rewrite the old values", new Rewrite(), life =>
-            If(life.Has("rotate-storage") && life.IsWritten, Late(life))),
-        Call(KeyVerb.RetireStorage, life => If(life.Has("rotate-storage"), Late(life))),
-        Call(KeyVerb.RetireRaft, life => If(life.Has("rotate-raft"), Late(life))),
+            If(life.Has(KeyVerb.RotateStorage) && life.IsWritten, Late(life))),
+        Call(KeyVerb.RetireStorage, life => If(life.Has(KeyVerb.RotateStorage), Late(life))),
+        Call(KeyVerb.RetireRaft, life => If(life.Has(KeyVerb.RotateRaft), Late(life))),
         Call(KeyVerb.Rewrap, life => If(life.Has("restart both-keks"), Late(life))),
         new("repeat", "send the last bootstrap or rotation again", new ClusterStep.Repeat(), life =>
-            If(life.Stage is not "", Strike(life))) { IsFault = true },
+            If(life.HasKeys, Strike(life))) { IsFault = true },
         .. ListKeyChanges().Skip(1).Select(step => new LifeStep(
             $"{step.Name} epoch-0",
             $"{step.Meaning} with the stale epoch 0",
             (KeyCall)step.Action with { Epoch = 0 },
-            life => If(life.LastStart.Stage is not "" && step.Rank(life) == 0, Strike(life))) { IsFault = true }),
+            life => If(life.LastStart.HasKeys && step.Rank(life) == 0, Strike(life))) { IsFault = true }),
     ];
 
     private static IEnumerable<LifeStep> ListOverlaps() =>
@@ -95,7 +103,9 @@ internal static class LifeSteps
             $"pause the follower; {first.Meaning}; meanwhile, {second.Meaning}"
                 + $"{(cancels ? " and cancel that call" : "")}; resume the follower",
             new Overlap((KeyCall)first.Action, (KeyCall)second.Action, cancels),
-            life => If(first.Rank(life) is not null, life.Stage is "" or "B" ? (isCore ? 0 : 1) : 2))
+            life => If(
+                first.Rank(life) is not null,
+                life.Phase is LifePhase.Clear or LifePhase.Bootstrapped ? (isCore ? 0 : 1) : 2))
         { NeedsPair = true };
 
     private static IEnumerable<LifeStep> ListStarts() =>
@@ -107,12 +117,12 @@ internal static class LifeSteps
         new("restart raised", "restart with the sidecar's index raised to the snapshot's", Usual, AfterSnapshot),
         new("restart rotating", "restart with --encryption-rotate-on-startup", Rotating, life => Early(life)),
         new("restart alone", "restart the follower without its leader", Usual with { IsAlone = true }, life =>
-            life.Stage is "BSR" ? 0 : 1) { NeedsPair = true },
+            life.Phase is LifePhase.Encrypted ? 0 : 1) { NeedsPair = true },
         new("restart both-keks",
             "restart with the next KEK as well", new Restart(new() { Keks = KekFiles.Both }), life =>
             If(life.IsWritten, Late(life))),
         new("restart next-kek", "restart with only the next KEK", new Restart(new() { Keks = KekFiles.Next }), life =>
-            If(life.Has("rewrap"), Late(life))),
+            If(life.Has(KeyVerb.Rewrap), Late(life))),
         new("retry", "try the same start again", Usual with { RaisesIndex = false, Retries = true }, Never),
         new("undo", "restart with the undamaged files", Usual with { Repairs = true }, Never),
     ];
@@ -127,7 +137,7 @@ internal static class LifeSteps
             "delete sidecar", "delete the sidecar, and restart", noSidecar, ["enabled"], life => Strike(life) + 1);
         foreach (var flags in ListSubsets([.. Flags.Keys]))
         {
-            yield return Drop("restart", "restart", Usual, flags, life => life is { IsPair: true, Stage: "" }
+            yield return Drop("restart", "restart", Usual, flags, life => life is { IsPair: true, HasKeys: false }
                 ? (flags is ["enabled"] or [_, _, _] ? 0 : 1)
                 : StrikeAnywhere(life));
             yield return Drop(
@@ -149,7 +159,7 @@ internal static class LifeSteps
             // A lone node cannot know that its whole disk was replaced.
             int? Rank(Life life) => parts.Length == 3
                 ? If(life.IsPair, StrikeAnywhere(life) - 1)
-                : If(life.Stage is not "" || parts[0] != "sidecar", StrikeAnywhere(life));
+                : If(life.HasKeys || parts[0] != "sidecar", StrikeAnywhere(life));
         }
     }
 
@@ -208,8 +218,8 @@ internal static class LifeSteps
         return Damage($"edit {name}", $"restart with a sidecar {meaning}", Usual with { Edit = edit }, Rank);
 
         int? Rank(Life life) => name.StartsWith("retired", StringComparison.Ordinal)
-            ? If(life.Has("rotate-storage") || life.Has("rotate-raft"), Strike(life))
-            : If(life.Stage is not "", Strike(life));
+            ? If(life.Has(KeyVerb.RotateStorage) || life.Has(KeyVerb.RotateRaft), Strike(life))
+            : If(life.HasKeys, Strike(life));
     }
 
     private static IEnumerable<string[]> ListSubsets(string[] items) => Enumerable.Range(1, (1 << items.Length) - 1)
@@ -225,13 +235,15 @@ internal static class LifeSteps
     /// Returns a step's priority: 0 (highest) on a single-node, single-group cluster or after the rollout; otherwise 1.
     /// </summary>
     private static int Early(Life life) =>
-        life is { World: Life.Lone } or { Stage: "BSR" } or { World: Life.Groups, Stage: "BS" } ? 0 : 1;
+        life is { World: Life.Lone } or { Phase: LifePhase.Encrypted } or { World: Life.Groups, Phase: LifePhase.StorageOnly }
+            ? 0
+            : 1;
 
     /// <summary>
     /// Returns a step's priority: 0 (highest) after the rollout, otherwise 1. Null unless the cluster has one node and
     /// one group.
     /// </summary>
-    private static int? Late(Life life) => Alone(life, life.Stage is "BSR" ? 0 : 1);
+    private static int? Late(Life life) => Alone(life, life.Phase is LifePhase.Encrypted ? 0 : 1);
 
     /// <summary>
     /// Returns a fault's priority on a single node. Null unless a write precedes it, since elastickv may otherwise fail
@@ -240,11 +252,13 @@ internal static class LifeSteps
     private static int? Strike(Life life) => If(life.IsWritten, Late(life));
 
     private static int? StrikeAnywhere(Life life) =>
-        Strike(life) ?? If(life.IsWritten, life is { IsPair: true, Stage: "BSR" } ? 1 : 2);
+        Strike(life) ?? If(life.IsWritten, life is { IsPair: true, Phase: LifePhase.Encrypted } ? 1 : 2);
 
     private static int? Joining(Life life) =>
-        If(!life.Has("join") && !life.Has("replace"), life.Stage is "BS" or "BSR" ? 0 : 1);
+        If(
+            !life.Has("join") && !life.Has("replace"),
+            life.Phase is LifePhase.StorageOnly or LifePhase.Encrypted ? 0 : 1);
 
     private static int? AfterSnapshot(Life life) =>
-        If(life.Stage is not "" && (life.Has("snapshot") || life.Has("join") || life.Has("replace")), Early(life));
+        If(life.HasKeys && (life.Has("snapshot") || life.Has("join") || life.Has("replace")), Early(life));
 }

@@ -88,7 +88,8 @@ internal sealed class FeatureActions(StepContext step)
             break;
         }
 
-        var isBudgeted = step.Life.LastStart.Step.Has("budgeted") && step.Life.Stage.Length > 1;
+        var isBudgeted = step.Life.LastStart.Step.Has("budgeted")
+            && step.Life.Phase is not (LifePhase.Clear or LifePhase.Bootstrapped);
         if (!isBudgeted || written <= Allowed || await ReadKeysAsync() != keys)
             return;
         step.Outcome.Add(LifeOutcome.Violations, LifeViolations.BudgetExceeded);

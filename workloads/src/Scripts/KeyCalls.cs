@@ -169,7 +169,7 @@ internal sealed class KeyCalls(StepContext step)
         DataKey CreateKey(uint id, uint? number, int? size)
         {
             const uint KeysPerStep = 1000;
-            var keys = step.Life.Has("rewrap") && step.State.Audit.HasUsedNextKek
+            var keys = step.Life.Has(KeyVerb.Rewrap) && step.State.Audit.HasUsedNextKek
                 ? step.State.Keys with { Kek = step.Cluster.NextKek }
                 : step.State.Keys;
             var wrapped = number is { } known && call.Edges is null

@@ -145,7 +145,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
     /// other keys' registrations may race with a fault, a restart or a lagging follower.
     /// </summary>
     private bool IsSettled(uint key) =>
-        (step.Life is { Fault: null, LastStart.Stage: "" } && !step.Life.Has("stop-follower"))
+        (step.Life is { Fault: null, LastStart.HasKeys: false } && !step.Life.Has("stop-follower"))
         || (disk.Sidecar is { } own && ((key == own.ActiveStorage && own.StorageEnvelopeActive)
             || (key == own.ActiveRaft && own.RaftCutover != 0)));
 
@@ -210,7 +210,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
     {
         if (step.Life.IsDamaged || !step.CanServe || _outcome[LifeOutcome.Stuck].Count > 0)
             return;
-        var isRewritten = step.Life.Step.Action is ClusterStep.Rewrite && step.Life.Stage.Contains('S')
+        var isRewritten = step.Life.Step.Action is ClusterStep.Rewrite && step.Life.EncryptsStorage
             && _outcome[LifeOutcome.Answer].SetEquals([LifeOutcome.Accepted]);
         foreach (var finding in _audit.CheckKeyOperations(disk, isRewritten).DistinctBy(one => one.Kind))
         {

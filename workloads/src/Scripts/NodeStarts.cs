@@ -111,7 +111,7 @@ internal sealed class NodeStarts(StepContext step)
     public async Task AwaitRotationAsync()
     {
         if (step.State.Flags is not { RotatesOnStartup: true, Without: [] }
-            || (step.Life.LastStart.Stage is "" && Life.AllWorlds.Contains(step.Life.World))
+            || (!step.Life.LastStart.HasKeys && Life.AllWorlds.Contains(step.Life.World))
             || DecodedDisk.ReadSidecar(step.State.Subject) is not { ActiveStorage: > 0 } old)
             return;
         await step.WaitAsync(async () => await step.Subject.ReadSidecarAsync(step.Stop) is { } now

@@ -49,7 +49,8 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         var operation = window.Operation is KeyCall call ? await PrepareAsync("the call", call, holds.Leader) : null;
 
         // A node may learn of its last registration only at its timer's next turn.
-        if (step.Life.Stage.Length > 1 && window is { Intruder: ClusterStep.Clients } or { Hold: Hold.Request })
+        if (step.Life.Phase is not (LifePhase.Clear or LifePhase.Bootstrapped)
+            && window is { Intruder: ClusterStep.Clients } or { Hold: Hold.Request })
             await Task.Delay(Period, TimeProvider.System, step.Stop);
         await holds.PrepareAsync();
         var key = window.IsUnregistered ? await RotateForFollowerAsync() : (uint?)null;

@@ -198,7 +198,7 @@ internal sealed class LifeComparisonTests
     [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore, ExpectedResult = false)]
     public async Task<bool> Guard_cases_go_on_after_a_change_that_can_be_approved(string field, string fact)
     {
-        var changed = When(life => life.Has("enable-storage") && life.Has("join"), field, fact);
+        var changed = When(life => life.Has(KeyVerb.EnableStorage) && life.Has("join"), field, fact);
         await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(changed));
         var comparison = new LifeComparison([lane], new([], []), new FakeTimeProvider())
         {
@@ -218,7 +218,9 @@ internal sealed class LifeComparisonTests
     {
         using var folder = TemporaryFolder.Create("lives");
         var clear = When(
-            life => life.Has("enable-storage") && life.Has("join"), LifeOutcome.Violations, LifeViolations.ClearStore);
+            life => life.Has(KeyVerb.EnableStorage) && life.Has("join"),
+            LifeOutcome.Violations,
+            LifeViolations.ClearStore);
         var path = Path.Combine(folder.Path, LifeLog.FileName);
 
         var report = await CompareAsync(Correct, clear, folder: folder.Path);
@@ -232,7 +234,9 @@ internal sealed class LifeComparisonTests
     {
         using var folder = TemporaryFolder.Create("lives");
         var clear = When(
-            life => life.Has("enable-storage") && life.Has("join"), LifeOutcome.Violations, LifeViolations.ClearStore);
+            life => life.Has(KeyVerb.EnableStorage) && life.Has("join"),
+            LifeOutcome.Violations,
+            LifeViolations.ClearStore);
         var report = await CompareAsync(null, clear, folder: folder.Path);
 
         var again = LifeLog.Judge(Path.Combine(folder.Path, LifeLog.FileName), new(KnownIssueFile.ShippedIssues, []));
@@ -321,7 +325,7 @@ internal sealed class LifeComparisonTests
         [Values(LifeOutcome.Keys, LifeOutcome.Report)] string changed)
     {
         var reworded = When(_ => true, LifeOutcome.Queries, "new words");
-        var epoch = When(life => life.Has("rotate-raft"), changed, "key 3: Raft, epoch 1");
+        var epoch = When(life => life.Has(KeyVerb.RotateRaft), changed, "key 3: Raft, epoch 1");
 
         var report = await CompareAsync(
             Correct, (life, earlier, outcome) => epoch(life, earlier, reworded(life, earlier, outcome)));
@@ -349,7 +353,7 @@ internal sealed class LifeComparisonTests
     [Test]
     public async Task A_row_that_does_not_decrypt_cannot_be_approved()
     {
-        Build zeroKeys = (life, _, outcome) => !life.Has("enable-storage") ? outcome : outcome
+        Build zeroKeys = (life, _, outcome) => !life.Has(KeyVerb.EnableStorage) ? outcome : outcome
             .Add(LifeOutcome.Rows, "another row: does not decrypt")
             .Add(LifeOutcome.Violations, LifeViolations.Undecryptable);
 

@@ -101,7 +101,7 @@ internal sealed class LifeExplorerTests
                 for (var life = first; life is not null; life = LifeOffers.FindFollowUp(life))
                 {
                     all.Add((life, tier));
-                    if (life is { Step.IsFault: true, Stage: not "" })
+                    if (life is { Step.IsFault: true, HasKeys: true })
                         break;
                     explorer.Add(life, exit: null, lane: all);
                 }

@@ -32,7 +32,8 @@ internal sealed class LifeFixTests
     {
         var old =
             When(life => life.Has("join") || life.Has("replace"), LifeOutcome.Violations, LifeViolations.ClearStore);
-        var partial = When(life => life.Has("replace") && life.Stage == "BSR", LifeOutcome.Violations, left);
+        var partial =
+            When(life => life.Has("replace") && life.Phase == LifePhase.Encrypted, LifeOutcome.Violations, left);
 
         var report = await CompareAsync(old, partial, listed: "U-18");
 

@@ -38,6 +38,8 @@ internal sealed class LifeProofTests
         outcome.Add(LifeOutcome.Keys, "storage envelope: True");
 
     private static LifeOutcome EndEncryption(Life life, int earlier, LifeOutcome outcome) => outcome
-        .Add(LifeOutcome.Keys, $"storage envelope: {!life.Has("rotate-storage")}")
-        .Add(LifeOutcome.Violations, life.Has("rotate-storage") && life.IsWritten ? [LifeViolations.ClearStore] : []);
+        .Add(LifeOutcome.Keys, $"storage envelope: {!life.Has(KeyVerb.RotateStorage)}")
+        .Add(
+            LifeOutcome.Violations,
+            life.Has(KeyVerb.RotateStorage) && life.IsWritten ? [LifeViolations.ClearStore] : []);
 }

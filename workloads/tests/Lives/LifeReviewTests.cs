@@ -95,7 +95,9 @@ internal sealed class LifeReviewTests
     public async Task<Verdict> A_new_refusal_passes_if_a_later_life_shows_that_its_input_harms_the_base(bool harms)
     {
         var old = When(
-            life => harms && life.Has("set") && life.Stage == "BS", LifeOutcome.Violations, LifeViolations.ClearStore);
+            life => harms && life.Has("set") && life.Phase == LifePhase.StorageOnly,
+            LifeOutcome.Violations,
+            LifeViolations.ClearStore);
 
         var report = await RunAsync(
             old,
@@ -135,7 +137,8 @@ internal sealed class LifeReviewTests
     [Test]
     public async Task A_change_that_hides_most_steps_leaves_the_result_unknown()
     {
-        var halting = When(life => life.Has("bootstrap") && life.Step.Name != "start", LifeOutcome.Stuck, "it waits");
+        var halting =
+            When(life => life.Has(KeyVerb.Bootstrap) && life.Step.Name != "start", LifeOutcome.Stuck, "it waits");
 
         var report = await CompareAsync(halting, Correct);
 

@@ -35,14 +35,15 @@ internal static class LifeVariants
 
     /// <summary>Lists the key calls that can follow a life. Null stands for none, and comes first.</summary>
     public static string?[] ListCalls(Life life) =>
-        life.Stage is "" ? [null] : [null, RotateStorage, RotateRaft, Storage, Raft];
+        life.HasKeys ? [null, RotateStorage, RotateRaft, Storage, Raft] : [null];
 
     /// <summary>Follows a life with a key call, the rest of the rollout and a restart, and writes after each.</summary>
     public static Life Continue(Life life, string? call)
     {
         life = (call is null ? life : life.Then(call)).Then(Write);
-        var rest = new[] { (Letter: 'B', Step: Bootstrap), (Letter: 'S', Step: Storage), (Letter: 'R', Step: Raft) }
-            .Where(one => !life.Stage.Contains(one.Letter, StringComparison.Ordinal)).Select(one => one.Step).ToList();
+        (string Step, bool IsTaken)[] rollout =
+            [(Bootstrap, life.HasKeys), (Storage, life.EncryptsStorage), (Raft, life.EncryptsLog)];
+        var rest = rollout.Where(one => !one.IsTaken).Select(one => one.Step).ToList();
         string[] steps = [.. rest is [] ? rest : rest.Append(Write), "restart", Write];
         return steps.Aggregate(life, (done, step) => done.Then(step));
     }
@@ -50,7 +51,7 @@ internal static class LifeVariants
     private static bool IsBad(Life life) => life.Step.IsFault || life.Step switch
     {
         { Action: KeyCall call } => call is not ({ IsCutover: true } or { Verb: KeyVerb.Bootstrap }),
-        { Name: "restart" } => life.Stage is not "",
+        { Name: "restart" } => life.HasKeys,
         { Name: var name } => name is not (Write or "stop" or "start"),
     };
 
@@ -100,7 +101,7 @@ internal static class LifeVariants
         {
             var life = steps.Aggregate(before, (done, step) => done.Then(step));
             return life.ListPrefixes(after: before.Depth).TrueForAll(one => one.Step.Action is not KeyCall call
-                || call.Verb == KeyVerb.Bootstrap == (one.Parent!.Stage is ""))
+                || call.Verb == KeyVerb.Bootstrap != one.Parent!.HasKeys)
                 ? life
                 : null;
         }
