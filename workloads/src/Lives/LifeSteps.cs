@@ -59,10 +59,7 @@ internal static class LifeSteps
             life => If(!life.HasKeys, life.World == Life.Groups ? 0 : 1)) { ChangesKeys = true },
         new("snapshot", "take a snapshot, which compacts the log", new Snapshot(), life =>
             If(!life.Has("snapshot"), Early(life))),
-        new(
-            "stop-follower",
-            "kill the follower",
-            new KillFollower(),
+        new("stop-follower", "kill the follower", new KillFollower(),
             life => life.Phase is LifePhase.Bootstrapped or LifePhase.Encrypted ? 0 : 1)
         {
             NeedsPair = true,
@@ -235,9 +232,8 @@ internal static class LifeSteps
     /// Returns a step's priority: 0 (highest) on a single-node, single-group cluster or after the rollout; otherwise 1.
     /// </summary>
     private static int Early(Life life) =>
-        life is { World: Life.Lone } or { Phase: LifePhase.Encrypted } or { World: Life.Groups, Phase: LifePhase.StorageOnly }
-            ? 0
-            : 1;
+        life is { World: Life.Lone } or { Phase: LifePhase.Encrypted }
+            or { World: Life.Groups, Phase: LifePhase.StorageOnly } ? 0 : 1;
 
     /// <summary>
     /// Returns a step's priority: 0 (highest) after the rollout, otherwise 1. Null unless the cluster has one node and

@@ -101,7 +101,7 @@ internal static class LifeVariants
         {
             var life = steps.Aggregate(before, (done, step) => done.Then(step));
             return life.ListPrefixes(after: before.Depth).TrueForAll(one => one.Step.Action is not KeyCall call
-                || call.Verb == KeyVerb.Bootstrap != one.Parent!.HasKeys)
+                || (call.Verb == KeyVerb.Bootstrap) != one.Parent!.HasKeys)
                 ? life
                 : null;
         }
