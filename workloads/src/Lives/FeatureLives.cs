@@ -28,11 +28,16 @@ internal sealed class FeatureLives(FeatureSurvey survey)
     private readonly HashSet<string> _succeeded = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _failures = new(StringComparer.Ordinal);
 
-    /// <summary>The cases of all features. The family of each names the features that it needs.</summary>
+    /// <summary>
+    /// The cases of all features. The family of each names the features that it needs, and the families take turns, so
+    /// that each succeeds early.
+    /// </summary>
     public static ImmutableArray<GuardCase> All => !field.IsDefault ? field : field =
     [
         .. GuardTable.ReadRows(Table).SelectMany(Braces.Expand)
-            .Select(text => GuardTable.Create(text.Split(' ', StringSplitOptions.RemoveEmptyEntries))),
+            .Select(text => GuardTable.Create(text.Split(' ', StringSplitOptions.RemoveEmptyEntries)))
+            .GroupBy(one => one.Family, StringComparer.Ordinal).SelectMany(family => family.Index())
+            .OrderBy(one => one.Index).Select(one => one.Item),
     ];
 
     public IEnumerable<GuardCase> Cases => All.Where(one =>
@@ -58,6 +63,7 @@ internal sealed class FeatureLives(FeatureSurvey survey)
             .. survey.Broken.Select(feature => $"{feature.Name} never succeeded: {survey.Lacks[feature]}"),
             .. from one in Required
                where one.Needs.All(survey.Usable.Contains) && !_succeeded.Contains(one.Step)
+                   && (report.Doubts.IsEmpty || _failures.ContainsKey(one.Step))
                select $"{one.Step} never succeeded: {_failures.GetValueOrDefault(one.Step, "no life got that far")}",
         ],
         NotCompared = [.. report.NotCompared, .. survey.Hints.Select(hint => $"{hint.Key}: {hint.Value}")],

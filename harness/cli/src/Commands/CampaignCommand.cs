@@ -14,7 +14,7 @@ internal static class CampaignCommand
         + "The same command resumes an interrupted campaign.";
 
     private const string Details = $"""
-        pull-request  Two rollouts, over all protocols, and the scenarios that find the most bugs.
+        pull-request  Two rollouts, over all protocols, the best scenarios, and those of the build's features.
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
         gate          Every scenario but soak, large-store and stalled-*, every workload, most faults, always the same.
         soak          The scenario soak, which takes 45 minutes.

@@ -80,7 +80,8 @@ internal sealed class TwinsCommand
         _binary, _image, _against, _protocols, _duration, _seed, _output, _nightly, _dryRun, _requests, .. _twins.All,
         .. _known.All.Where(option => option.Name is "--known-issues" or "--drop-known"),
         .. _setup.All.Where(option =>
-            option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption" or "--kek-service"),
+            option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption" or "--kek-service"
+                or NodeSetupOptions.FeaturesOption or "--admin-binary"),
     ];
 
     public static DetailedCommand Create()

@@ -11,7 +11,8 @@ internal sealed class ProjectFileTests : IDisposable
 {
     private const string Whole = """
         {"node-binary": "bin/node", "admin-binary": "admin", "known-issues": ["elastickv", "my list.json"],
-         "drop-known": "U-01", "node-arg": "--a=b c", "same-answers": true, "require-promises": "all", "store": "runs"}
+         "drop-known": "U-01", "node-arg": "--a=b c", "same-answers": true, "require-promises": "all", "store": "runs",
+         "features": ["retire call=Drop", "rewrap"]}
         """;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen project ").FullName;
@@ -30,6 +31,9 @@ internal sealed class ProjectFileTests : IDisposable
     [TestCase("rollout --known-issues none", "--drop-known", "")]
     [TestCase("rollout --drop-known U-02", "--drop-known", "U-02|U-01")]
     [TestCase("rollout --plan plan.json", "--node-arg", "")]
+    [TestCase("rollout --plan plan.json", "--features", "retire call=Drop|rewrap")]
+    [TestCase("repro life.txt", "--features", "retire call=Drop|rewrap")]
+    [TestCase("twins", "--features", "retire call=Drop|rewrap")]
     [TestCase("campaign gate", "--require-promises", "all")]
     [TestCase("campaign pull-request", "--require-promises", "")]
     [TestCase("campaign pull-request --against base", "--same-answers", "true")]
@@ -52,6 +56,7 @@ internal sealed class ProjectFileTests : IDisposable
     [TestCase("{\n\"accept-known\": \"maybe\"}", ":2: \"accept-known\" must be true or false")]
     [TestCase("{\"store\": \"\"}", "empty")]
     [TestCase("{\"image\": \"a\",\n\"node-binary\": \"b\"}", ":2: keep only one")]
+    [TestCase("{\n\"features\": \"retire calls=Drop\"}", "jepsen.json:2)")]
     [TestCase("[]", "write an object")]
     [TestCase("{\n\n\"known-issues\": \"missing.json\"}", "jepsen.json:3)")]
     public async Task A_project_file_error_is_reported_with_its_line(string text, string reason)

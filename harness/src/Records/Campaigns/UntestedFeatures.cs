@@ -23,11 +23,11 @@ internal static class UntestedFeatures
     {
         var tested = result.Final.SelectMany(CampaignGap.Tested).ToHashSet(StringComparer.Ordinal);
         var failed =
-            from outcome in result.Final
-            from feature in outcome.Run.Plan.Settings.Tuning.Features.Declared.Select(one => one.Feature)
+            from run in result.Campaign.FillsBudget ? result.Final.Select(outcome => outcome.Run) : result.Campaign.Runs
+            from feature in run.Plan.Settings.Tuning.Features.Declared.Select(one => one.Feature)
             let steps = ListSteps(feature)
-            where CampaignGap.Planned(outcome.Run.Plan).Any(steps.Contains) && !tested.Overlaps(steps)
-            select Create(feature, $"read its attempts under Events in the report of {outcome.Run.Id}");
+            where CampaignGap.Planned(run.Plan).Any(steps.Contains) && !tested.Overlaps(steps)
+            select Create(feature, $"finish {run.Id}, and read the attempts under Events in its report");
         var all = result.Campaign.Unsupported.Where(Includes).Concat(failed).DistinctBy(item => item.Name);
         return [.. all.Select(item => $"{item.Name[Prefix.Length..]} never succeeded: {item.Why}")];
     }

@@ -55,7 +55,8 @@ internal static class LifeSession
             return empty with { NotCompared = [$"{LifeChange.Protocol}: they need the encryption flags"] };
         using var disks = TemporaryFolder.Create("lives");
 
-        var features = new FeatureLives(request.Features ?? await SurveyAsync(request, $"{disks.Path}/probe", stop));
+        var survey = request.Features ?? await SurveyAsync(request, $"{disks.Path}/probe", stop);
+        var features = new FeatureLives(survey with { Expected = survey.Expected.RemoveAll(IsOutOfReach) });
         var count = CountLanes(request, print);
         var lanes = Enumerable.Range(1, Math.Max(count, CountWindowLanes(request, stored))).Select(lane => new LifeLane(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
@@ -89,6 +90,11 @@ internal static class LifeSession
         {
             await Task.WhenAll(lanes.Select(lane => lane.DisposeAsync().AsTask()));
         }
+
+        // These need a KEK file. A declared one stays, so that the result says why it never succeeded.
+        bool IsOutOfReach(Feature feature) => request.Settings.KekService is not null
+            && (feature == Feature.Rewrap || feature == Feature.VerifyBackup)
+            && !request.Settings.Tuning.Features.Declares(feature);
     }
 
     private static async Task<FeatureSurvey> SurveyAsync(TwinRequest request, string folder, CancellationToken stop)
