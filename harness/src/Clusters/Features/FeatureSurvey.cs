@@ -40,6 +40,10 @@ internal sealed record FeatureSurvey
         {
             var names = features[feature];
             var isFound = feature == Feature.WriteBudget ? flags.Contains(Feature.BudgetFlag) : found.Contains(feature);
+
+            // Some servers also answer a method's name in another case.
+            isFound &= methods.Methods.Count == 0 || names.FindMethod(Role.Call) is not { } call
+                || methods.Methods.ContainsKey(call);
             var lack = (isFound, feature) switch
             {
                 (false, { IsTool: true }) => $"no admin tool of the build has the command of {feature.Name}",

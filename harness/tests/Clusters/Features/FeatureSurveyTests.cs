@@ -66,7 +66,10 @@ internal sealed class FeatureSurveyTests
     private static FeatureSurvey Take(ImmutableArray<string> lines, string[] flags, params string[] methods)
     {
         var (features, schema) = (FeatureSet.Parse(lines), OtherBuild.CreateSchema(methods));
-        var found = Feature.All.Where(one => schema.Methods.ContainsKey(features[one].FindMethod(Role.Call) ?? ""));
+
+        // The reference node's server ignores the case of a method's name.
+        var found = Feature.All.Where(one =>
+            schema.Methods.Keys.Contains(features[one].FindMethod(Role.Call), StringComparer.OrdinalIgnoreCase));
         return FeatureSurvey.Take(features, features.ToUsualFlags([.. flags]), [.. found], schema);
     }
 }
