@@ -60,6 +60,13 @@ internal sealed class RecordedWindowsTests
     public void No_bug_excuses_a_neighbour_of_its_case(string text, string violation) =>
         Assert.That(LifeBugs.Find(KnownIssueFile.ShippedIssues, Rows[text].Life, violation), Is.Null);
 
+    [TestCase("rotate-raft", ExpectedResult = "U-42")]
+    [TestCase("rotate-storage", ExpectedResult = null)]
+    public string? Only_a_raft_rotation_may_stall_a_restarted_leader(string call) => LifeBugs.Find(
+        KnownIssueFile.ShippedIssues,
+        Rows[$"VBSR, hold append {call} send kill, restart"].Life.Parent!,
+        LifeViolations.NotServing)?.Id;
+
     [TestCase("enable-storage", "enable-storage group=2", ExpectedResult = true)]
     [TestCase("enable-storage", "enable-raft", ExpectedResult = false)]
     [TestCase("bootstrap", "bootstrap key=1", ExpectedResult = false)]
