@@ -46,11 +46,11 @@ internal sealed class FeatureLives(FeatureSurvey survey)
     /// <summary>Notes the candidate's outcome of a life's last step.</summary>
     public void Add(Life life, LifeOutcome outcome)
     {
-        if (life.IsDamaged || life.Stage is "")
+        if (life.IsDamaged || !life.HasKeys)
             return;
         if (outcome[LifeOutcome.Answer].SetEquals([LifeOutcome.Accepted]))
             _succeeded.Add(life.Step.Name);
-        else if (life.Stage.Contains('S'))
+        else if (life.EncryptsStorage)
             _failures[life.Step.Name] = $"its life was \"{life}\", and ended with {DescribeFailure(outcome)}";
     }
 

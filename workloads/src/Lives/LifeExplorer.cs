@@ -40,7 +40,7 @@ internal sealed class LifeExplorer(ulong seed)
             {
                 for (var life = first; life is not null; count++)
                 {
-                    var exit = life is { Step.IsFault: true, Stage: not "" } ? life.Step.Name : null;
+                    var exit = life is { Step.IsFault: true, HasKeys: true } ? life.Step.Name : null;
                     explorer.Add(life, exit, explorer);
                     life = exit is null ? LifeOffers.FindFollowUp(life) : null;
                 }

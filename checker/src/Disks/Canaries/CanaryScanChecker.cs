@@ -134,12 +134,17 @@ internal sealed class CanaryScanChecker : IConcurrentChecker
         foreach (var image in run.Disks.Where(image => !moments.IsDuringTheRun(image)))
         {
             if (ControlMissing(run, image, scan) is { } missing)
-                yield return new Finding(EvidenceKinds.ControlDark, $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
+                yield return new Finding(
+                    EvidenceKinds.ControlDark,
+                    $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the "
+                        + $"search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
         }
 
         foreach (var (image, unseen) in run.Disks.Concat(run.Exports).SelectMany(image => image.Unseen.Select(unseen => (image, unseen))))
             yield return new Finding(EvidenceKinds.NotLookedAt, $"part of the disk of {image.Node} was not searched: {unseen}") { Node = image.Node, Capture = image.Label };
-        foreach (var (image, file, reason) in scan.Unreadable.OrderBy(entry => run.Disks.IndexOf(entry.Image)).ThenBy(entry => entry.File, StringComparer.Ordinal).ThenBy(entry => entry.Reason, StringComparer.Ordinal))
+        foreach (var (image, file, reason) in scan.Unreadable.OrderBy(entry => run.Disks.IndexOf(entry.Image))
+            .ThenBy(entry => entry.File, StringComparer.Ordinal)
+            .ThenBy(entry => entry.Reason, StringComparer.Ordinal))
             yield return new Finding(EvidenceKinds.UnreadableFile, $"{file} of {image.Node} could not be read: {reason}") { Node = image.Node, Capture = image.Label, File = file };
         foreach (var phase in run.Canaries.Select(canary => canary.Phase).Distinct(StringComparer.Ordinal).Where(phase => scan.Rules.Rank(phase) < 0))
         {

@@ -135,7 +135,11 @@ internal sealed class EnvelopeChecker : IChecker
             DiskWalk.Guard(image, notes, "snap", () => snapshots.CheckTokens(image));
             DiskWalk.Guard(image, notes, "data", () => missing.Check(image, entries.Check(image), applied, snapshotted));
             if (notes.Counted("rows") + notes.Counted("wal-entries") == before && !MayBeEmpty(run, duties, image))
-                notes.Doubt(new Finding(EvidenceKinds.NothingRead, $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
+                notes.Doubt(
+                    new Finding(
+                        EvidenceKinds.NothingRead,
+                        $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked "
+                            + $"on it") { Node = image.Node, Capture = image.Label });
         }
 
         effect.Close();

@@ -104,7 +104,17 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             foreach (var state in states.Where(state => state.Index > index && state.Rows.Count > 0))
             {
                 if (!state.Rows.ContainsKey((writer.KeyId, FullNodeId.Short(writer.FullNode))) && !ended.AreGone(state, writer.KeyId))
-                    notes.Violation(new Finding(KeyStateKinds.RegistryLost, $"the writer registry of {state.Image.Node} at index {state.Index} is missing node {writer.FullNode:x16} under key {writer.KeyId}, which log entry {index} registers") { Node = state.Image.Node, Capture = state.Image.Label, File = state.File });
+                    notes.Violation(
+                        new Finding(
+                            KeyStateKinds.RegistryLost,
+                            $"the writer registry of {state.Image.Node} at index {state.Index} is missing node "
+                                + $"{writer.FullNode:x16} under key {writer.KeyId}, which log entry {index} "
+                                + $"registers")
+                        {
+                            Node = state.Image.Node,
+                            Capture = state.Image.Label,
+                            File = state.File,
+                        });
             }
         }
     }
@@ -235,7 +245,11 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         if (hadTime)
             ReportSidecar(image, id, KeyStateKinds.RegistryMissing, message);
         else
-            notes.Doubt(new Finding(EvidenceKinds.RegistryLate, $"{raftId} was captured too soon after it started or received key {id} to tell whether it registers as a writer under that key") { Node = image.Node, Capture = image.Label });
+            notes.Doubt(
+                new Finding(
+                    EvidenceKinds.RegistryLate,
+                    $"{raftId} was captured too soon after it started or received key {id} to tell whether it "
+                        + $"registers as a writer under that key") { Node = image.Node, Capture = image.Label });
     }
 
     private static string Describe(RegistryRow row) => $"node {row.FullNode:x16} under key {row.KeyId}";
@@ -254,5 +268,13 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     }
 
     private void Found(RegistryState state, RegistryRow row, string kind, string what) =>
-        notes.Violation(new Finding(kind, $"the writer registry of {state.Image.Node} {what}") { Node = state.Image.Node, Capture = state.Image.Label, File = state.File, Offset = row.Offset, Key = row.Key });
+        notes.Violation(
+            new Finding(kind, $"the writer registry of {state.Image.Node} {what}")
+            {
+                Node = state.Image.Node,
+                Capture = state.Image.Label,
+                File = state.File,
+                Offset = row.Offset,
+                Key = row.Key,
+            });
 }

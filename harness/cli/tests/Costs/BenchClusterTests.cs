@@ -19,7 +19,7 @@ internal sealed class BenchClusterTests
     {
         using var folder = new TestFolder();
         var tuning = (RandomPlans.Defaults with { KekSeed = 7 }).Tuning;
-        await using var cluster = await BenchCluster.CreateAsync(Node, 1, tuning, null, folder.At("a"), default);
+        await using var cluster = await PlainCluster.CreateAsync(Node, 1, tuning, null, folder.At("a"), default);
         var (same, other) = (KekPair.Create(folder.At("same"), 7), KekPair.Create(folder.At("other"), 8));
 
         Assert.That(await File.ReadAllBytesAsync(folder.At("a/kek")), Is.EqualTo(same.First.ToArray()));
@@ -36,7 +36,7 @@ internal sealed class BenchClusterTests
         using var folder = new TestFolder();
         var tuning = (RandomPlans.Defaults with { KekService = KeyServiceKind.Gcp }).Tuning;
         await using var bench =
-            new BenchCluster(await BenchCluster.StartNodesAsync(Node, 1, tuning, null, folder.At("a"), default));
+            new BenchCluster(await PlainCluster.StartAsync(Node, 1, tuning, null, folder.At("a"), default));
         await bench.EncryptAsync(default);
 
         var sidecar = SidecarContent.Parse(await bench.Cluster.Nodes[0].ReadSidecarAsync(default));

@@ -10,7 +10,10 @@ internal static class AdminCommands
 
     /// <summary>Runs one subcommand of <c>encryption</c>.</summary>
     public static Task<CommandResult> RunAsync(
-        this AdminTool tool, ImmutableArray<string> arguments, TimeProvider time, CancellationToken cancellationToken) =>
+        this AdminTool tool,
+        ImmutableArray<string> arguments,
+        TimeProvider time,
+        CancellationToken cancellationToken) =>
         tool.RunCommandAsync(["encryption", .. arguments], time, cancellationToken);
 
     /// <summary>Runs any command of the tool.</summary>

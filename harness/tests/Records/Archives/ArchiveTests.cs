@@ -26,7 +26,13 @@ internal abstract class ArchiveTests
         var speeds = await archive.ReadSpeedsAsync(10, default);
         Assert.Multiple(() =>
         {
-            Assert.That(outline.Causes.Single(), Is.EqualTo(new CauseOutline("cleartext", "values stand in clear where they must be sealed", 1) { KnownIssue = "U-1", Issue = "U-1" }));
+            Assert.That(
+                outline.Causes.Single(),
+                Is.EqualTo(
+                    new CauseOutline(
+                        "cleartext",
+                        "values stand in clear where they must be sealed",
+                        1) { KnownIssue = "U-1", Issue = "U-1" }));
             Assert.That(outline with { Causes = [] }, Is.EqualTo(run.Outline with { Causes = [] }));
             Assert.That(speeds.Select(speed => speed.Speed), Is.EquivalentTo(run.Speeds).And.Not.Empty);
             Assert.That(speeds[0].Commit, Is.EqualTo("c0ffee"));

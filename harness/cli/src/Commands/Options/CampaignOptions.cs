@@ -24,7 +24,12 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             + "[default: 1h for nightly, 10m30s for pull-request and 5m more with --diff, otherwise none]",
     };
 
-    private readonly Option<string> _shard = new("--shard") { Description = "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.", DefaultValueFactory = _ => $"{Shard.Whole}" };
+    private readonly Option<string> _shard = new("--shard")
+    {
+        Description =
+            "The part that this machine runs: 2/4 is the second of four. The merge command combines the parts.",
+        DefaultValueFactory = _ => $"{Shard.Whole}",
+    };
     private readonly Option<ulong?> _seed = new("--seed") { Description = "The first seed of nightly. [default: derived from the date]" };
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => StoreLocation.Default };
     private readonly Option<string[]> _allowSkip = new("--allow-skip")

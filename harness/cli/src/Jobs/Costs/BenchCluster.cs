@@ -2,11 +2,9 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
-using Elastickv.Jepsen.Harness.Clusters.Containers;
-using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
-using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.Scripts;
@@ -36,57 +34,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
         RunSubject node, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
     {
         tuning = tuning with { ExtraVariables = EarlyOptimization.SetItems(tuning.ExtraVariables) };
-        return new(await StartNodesAsync(node, 3, tuning, defect, folder, cancellationToken));
-    }
-
-    public static async Task<ICluster> StartNodesAsync(
-        RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
-        CancellationToken cancellationToken)
-    {
-        var cluster = await CreateAsync(node, size, tuning, defect, folder, cancellationToken);
-        try
-        {
-            await new ScriptedCluster(cluster).StartAsync(node.Node, cancellationToken);
-            return cluster;
-        }
-        catch
-        {
-            await cluster.DisposeAsync();
-            throw;
-        }
-    }
-
-    /// <summary>Creates the nodes without starting them.</summary>
-    public static async Task<ICluster> CreateAsync(
-        RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
-        CancellationToken cancellationToken)
-    {
-        Directory.CreateDirectory(folder);
-        return node.Driver == RunSubject.DockerDriver
-            ? await Drivers.CreateAsync(Containers(), cancellationToken)
-            : await Drivers.CreateAsync(Processes(), cancellationToken);
-
-        ProcessClusterOptions Processes() => new()
-        {
-            NodeBinary = node.Node,
-            NodeCount = size,
-            RunDirectory = folder,
-            Tuning = tuning,
-            Defect = defect,
-            HasLinks = tuning.NeedsLinks,
-            PointsFolder = node.PointsFolder,
-        };
-
-        DockerClusterOptions Containers() => new()
-        {
-            Engine = EngineAddress.FromEnvironment(),
-            Image = node.Node,
-            NodeCount = size,
-            RunDirectory = folder,
-            Tuning = tuning,
-            Defect = defect,
-            PointsFolder = node.PointsFolder,
-        };
+        return new(await PlainCluster.StartAsync(node, 3, tuning, defect, folder, cancellationToken));
     }
 
     public static Func<int, RespCommand> Set(int bytes, int firstKey = 0) =>

@@ -1,7 +1,7 @@
 using System.Net;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
@@ -126,7 +126,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
                 Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
             NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
         };
-        _cluster = await BenchCluster.StartNodesAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
+        _cluster = await PlainCluster.StartAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
         _isWatched = true;
         var steering = await SteerAsync(_cluster, stop);
 

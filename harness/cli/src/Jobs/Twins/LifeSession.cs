@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
@@ -32,7 +32,7 @@ internal static class LifeSession
     public static LifeRunner CreateRunner(
         RunSubject build, PlanSettings settings, string folder, ReflectiveClient? client = null) =>
         new((nodes, tuning, place, stop) =>
-            BenchCluster.CreateAsync(build, nodes, tuning, settings.Defect, place, stop))
+            PlainCluster.CreateAsync(build, nodes, tuning, settings.Defect, place, stop))
         {
             Build = build.Node,
             Tuning = settings.Tuning,
@@ -101,7 +101,7 @@ internal static class LifeSession
     {
         var settings = request.Settings;
         await using var cluster =
-            await BenchCluster.CreateAsync(request.Node, 1, settings.Tuning, settings.Defect, folder, stop);
+            await PlainCluster.CreateAsync(request.Node, 1, settings.Tuning, settings.Defect, folder, stop);
 
         // The lives report a node that does not start.
         await cluster.StartAsync(stop);

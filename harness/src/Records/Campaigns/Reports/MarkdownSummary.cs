@@ -95,7 +95,10 @@ internal static class MarkdownSummary
         text.AppendLine().AppendLine("<details><summary>All runs</summary>").AppendLine();
         text.AppendLine("| run | verdict | seconds | why | folder |").AppendLine("|---|---|---:|---|---|");
         foreach (var outcome in result.Outcomes)
-            text.AppendLine(CultureInfo.InvariantCulture, $"| {Escape(outcome.Run.Id)} | {VerdictName.Of(outcome.Verdict)} | {outcome.Entry.Seconds:0} | {Escape(OutcomeText.Reason(outcome))} | {Escape(OutcomeText.FormatLocation(outcome))} |");
+            text.AppendLine(
+                CultureInfo.InvariantCulture,
+                $"| {Escape(outcome.Run.Id)} | {VerdictName.Of(outcome.Verdict)} | {outcome.Entry.Seconds:0} | "
+                    + $"{Escape(OutcomeText.Reason(outcome))} | {Escape(OutcomeText.FormatLocation(outcome))} |");
         text.AppendLine().AppendLine("</details>");
     }
 
