@@ -102,7 +102,8 @@ internal sealed class Life
 
     /// <summary>Whether the step <c>repair</c> would undo all damage. Planted entries and rows stay.</summary>
     public bool CanBeRepaired => IsDamaged && !Then("repair").IsDamaged && ListFaults().TrueForAll(fault =>
-        fault.Step is { Edit: null or { Path: not null } or { Parts.IsEmpty: false } } or { Verb: "kek" or "sidecar" });
+        fault.Step.Edit is null or { Path: not null } or { Ending: not null } or { Parts.IsEmpty: false }
+        || fault.Step.Verb is "kek" or "sidecar");
 
     public string LastStep => From is null ? Step.Name : $"{Step.Name} @{From}";
 

@@ -354,7 +354,7 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
         ];
         var kinds = LifeSteps.All.Count(step => _taken.Contains(step.Name));
         var done = $"{_steps} steps were checked in lives of up to {_longest}, with {kinds} of {LifeSteps.All.Length} "
-            + $"kinds of step{(_cases == 0 ? "" : $" and {_cases - _skippedCases} of {Guards.Count} guard cases")}"
+            + $"kinds of step{(Guards is [] ? "" : $" and {_cases - _skippedCases} of {Guards.Count} guard cases")}"
             + (_tier == 0 ? "" : $". Covered: {string.Join("; ", covered.Take(_tier))}");
         var doubt = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
             ? $"the shortest lives were not all run: {_steps} steps were"

@@ -84,6 +84,7 @@ internal sealed class LifeReviewTests
 
     [TestCase("kek missing, start", ExpectedResult = true)]
     [TestCase("set version 9, start disabled", ExpectedResult = true)]
+    [TestCase("spoil peers garbage, start", ExpectedResult = true)]
     [TestCase("entry register cut 1, start", ExpectedResult = false)]
     [TestCase("start, call rotate-raft key=1", ExpectedResult = false)]
     [TestCase("start", ExpectedResult = false)]
