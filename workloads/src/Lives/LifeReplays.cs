@@ -65,6 +65,7 @@ internal sealed class LifeReplays(
     /// </summary>
     public async Task<LifeTrial?> RepairAsync(LifeTrial last, LifeLane lane, CancellationToken stop) =>
         last is { Candidate.Exit: not null, Base: not null, Life.CanBeRepaired: true }
+        && (last.Differs || !last.MayKeepDamage)
             ? await RunAsync(last.Life.Then("repair"), TrialKind.First, lane, stop)
             : null;
 

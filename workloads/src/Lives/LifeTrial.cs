@@ -8,6 +8,14 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
         && (old.HasCrashed != Candidate.HasCrashed
             || LifeOutcome.Fields.Any(name => !old[name].SetEquals(Candidate[name])));
 
+    /// <summary>
+    /// Whether the candidate may have written a damaged file anew, with the damage in it. A repair leaves it alone.
+    /// </summary>
+    public bool MayKeepDamage => Life.ListFaults().Find(fault => fault.Step.Edit?.Path is not null) is { } edit
+        && (Life.ListPrefixes(edit.Depth).Count(life => life.Step.IsStart) > 1
+            || Candidate[LifeOutcome.Leftovers].Count == 0
+            || Candidate[LifeOutcome.Leftovers].Contains(LifeOutcome.ChangedByStart));
+
     /// <summary>What did not happen in a step that has missed its aim, or null. A new crash counts anyway.</summary>
     public string? Missed => Candidate.HasCrashed && Base is { HasCrashed: false }
         ? null

@@ -82,6 +82,19 @@ internal sealed class LifeReviewTests
         return report.Label(report.ListBugs()[0][0]);
     }
 
+    [TestCase(true, ExpectedResult = "review")]
+    [TestCase(false, ExpectedResult = "failed")]
+    public async Task<string> A_refusal_may_outlast_the_repair_only_of_a_rewritten_sidecar(bool rewrites)
+    {
+        Build refusing = (life, _, outcome) => !life.Has("set") ? outcome : outcome
+            .Add(LifeOutcome.Status, "exits: the version is unknown")
+            .Add(LifeOutcome.Leftovers, rewrites ? LifeOutcome.ChangedByStart : "exit code 1");
+
+        var report = await RunAsync(Correct, refusing, "", $"{Stopped}, set version 9, start");
+
+        return report.Label(report.ListBugs()[0][0]);
+    }
+
     [TestCase("kek missing, start", ExpectedResult = true)]
     [TestCase("set version 9, start disabled", ExpectedResult = true)]
     [TestCase("spoil peers garbage, start", ExpectedResult = true)]

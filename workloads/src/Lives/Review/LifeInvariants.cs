@@ -64,13 +64,7 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
         return new(change with { Returns = closed?.Id }, tally, ruling) { IsRacy = isRacy };
     }
 
-    /// <summary>
-    /// A repair leaves alone a sidecar that the refused start has written anew. The damage is then still in it, so the
-    /// same refusal is right, unless the start is known to have left the sidecar as it was.
-    /// </summary>
-    private bool IsUnrepaired(LifeChange change) => change.Life is { Step.Start.Repairs: true, Parent: { } damaged }
-        && damaged.ListFaults().Exists(fault => fault.Step.Edit?.Path is not null)
-        && Before.Any(trial => change.Now == $"{LifeViolations.Stops}: {trial.Candidate.Exit}"
-            && trial.Candidate[LifeOutcome.Leftovers] is var left
-            && (left.Count == 0 || left.Contains(LifeOutcome.ChangedByStart)));
+    /// <summary>If the repair could not undo the damage, the same refusal is right.</summary>
+    private bool IsUnrepaired(LifeChange change) => change.Life.Step.Start is { Repairs: true }
+        && Before.Any(trial => trial.MayKeepDamage && change.Now == $"{LifeViolations.Stops}: {trial.Candidate.Exit}");
 }
