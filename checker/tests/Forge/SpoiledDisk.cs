@@ -41,7 +41,8 @@ internal sealed class SpoiledDisk
         _files[path] = new DiskFile(
             path,
             content.Length,
-            () => new MemoryStream(content, writable: false)) { Mode = _files.GetValueOrDefault(path)?.Mode };
+            () => new MemoryStream(content, writable: false))
+        { Mode = _files.GetValueOrDefault(path)?.Mode };
 
     public void Remove(string part)
     {

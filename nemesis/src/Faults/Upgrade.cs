@@ -26,5 +26,6 @@ internal sealed record Upgrade : FlaglessFault
     public override Episode PlanEpisode(Chance chance) => Episode.Of(
         this with { Targets = [chance.AnyNode()] },
         chance.Seconds(0.5, 1.5),
-        RestartTime) with { Behind = RolloutAction.ConfirmCapability };
+        RestartTime) with
+    { Behind = RolloutAction.ConfirmCapability };
 }

@@ -97,12 +97,12 @@ internal sealed class RecordedChangeTests
 
         IEnumerable<string> Reword(string line) =>
             line.Split([",\"base\":", ",\"candidate\":"], StringSplitOptions.None) switch
-        {
-            [var start, var side, _] when line.StartsWith("{\"life", StringComparison.Ordinal) => Enumerable.Repeat(
-                $"{start},\"base\":{side},\"candidate\":{side.Replace(old, now, StringComparison.Ordinal)}}}",
-                side.Contains(old, StringComparison.Ordinal) ? Replays : 1),
-            _ => [line],
-        };
+            {
+                [var start, var side, _] when line.StartsWith("{\"life", StringComparison.Ordinal) => Enumerable.Repeat(
+                    $"{start},\"base\":{side},\"candidate\":{side.Replace(old, now, StringComparison.Ordinal)}}}",
+                    side.Contains(old, StringComparison.Ordinal) ? Replays : 1),
+                _ => [line],
+            };
     }
 
     /// <summary>

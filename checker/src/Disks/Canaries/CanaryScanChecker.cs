@@ -137,7 +137,8 @@ internal sealed class CanaryScanChecker : IConcurrentChecker
                 yield return new Finding(
                     EvidenceKinds.ControlDark,
                     $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the "
-                        + $"search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
+                        + $"search for cleartext proves nothing")
+                { Node = image.Node, Capture = image.Label };
         }
 
         foreach (var (image, unseen) in run.Disks.Concat(run.Exports).SelectMany(image => image.Unseen.Select(unseen => (image, unseen))))

@@ -139,7 +139,8 @@ internal sealed class EnvelopeChecker : IChecker
                     new Finding(
                         EvidenceKinds.NothingRead,
                         $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked "
-                            + $"on it") { Node = image.Node, Capture = image.Label });
+                            + $"on it")
+                    { Node = image.Node, Capture = image.Label });
         }
 
         effect.Close();

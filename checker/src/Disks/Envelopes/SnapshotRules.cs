@@ -54,7 +54,8 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
                     new Finding(
                         EvidenceKinds.Unreadable,
                         $"the Raft snapshot {file.Name} of {image.Node} is damaged, so its contents were not "
-                            + $"compared") { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
+                            + $"compared")
+                    { Node = image.Node, Capture = image.Label, File = file.Path, Offset = 0 });
                 continue;
             }
 

@@ -249,7 +249,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 new Finding(
                     EvidenceKinds.RegistryLate,
                     $"{raftId} was captured too soon after it started or received key {id} to tell whether it "
-                        + $"registers as a writer under that key") { Node = image.Node, Capture = image.Label });
+                        + $"registers as a writer under that key")
+                { Node = image.Node, Capture = image.Label });
     }
 
     private static string Describe(RegistryRow row) => $"node {row.FullNode:x16} under key {row.KeyId}";

@@ -33,6 +33,7 @@ internal static class RebuiltSidecars
         return new Finding(
             KeyStateKinds.RebuiltWithoutKey,
             $"the sidecar that {node} rebuilt from its leader at {rebuilt.Happened.Time / 1e9:0.0} s is missing key "
-                + $"{keys}, which the lost sidecar had") { Node = node, Key = $"keys.{missing[0]}" };
+                + $"{keys}, which the lost sidecar had")
+        { Node = node, Key = $"keys.{missing[0]}" };
     }
 }

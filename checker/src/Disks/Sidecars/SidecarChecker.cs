@@ -224,7 +224,8 @@ internal sealed class SidecarChecker : IChecker
         new(
             EvidenceKinds.NotAtRest,
             $"the sidecar of {string.Join(" and ", images.Select(image => image.Node))} was not compared with the "
-                + $"others: {images.Key}") { Node = images.First().Node, IsDoubt = true };
+                + $"others: {images.Key}")
+        { Node = images.First().Node, IsDoubt = true };
 
     private static Finding Missing(DiskImage image) =>
         new(KeyStateKinds.SidecarMissing, $"{image.Node} has no sidecar, although keys were bootstrapped") { Node = image.Node, Capture = image.Label };

@@ -76,7 +76,8 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
                 new Finding(
                     EvidenceKinds.KeyNotKnown,
                     $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the "
-                        + $"available sidecars") { Node = image.Node, Capture = image.Label, File = file });
+                        + $"available sidecars")
+                { Node = image.Node, Capture = image.Label, File = file });
     }
 
     public static bool EveryKey(string _) => true;

@@ -69,7 +69,8 @@ internal sealed class KilledShrinkTests : IDisposable
                 [
                     new CheckResult(
                         "durable", Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty),
-                ]) { Causes = [new Cause("write-lost", "a write is lost", finding, 1)] },
+                ])
+            { Causes = [new Cause("write-lost", "a write is lost", finding, 1)] },
             file);
         return run;
     }

@@ -74,7 +74,7 @@ internal sealed class ApprovedChanges
     private static bool IsComment(string text) => text.TrimStart() is "" or ['#', ..];
 
     private static bool HasDigest(string text) => text.Trim().Split(' ', '\t')[0] is
-        { Length: ApprovalLine.DigestLength } digest && digest.All(char.IsAsciiHexDigitLower);
+    { Length: ApprovalLine.DigestLength } digest && digest.All(char.IsAsciiHexDigitLower);
 
     private static string? FindProblem(string text, TwinReport report) => ApprovalLine.Parse(text) switch
     {

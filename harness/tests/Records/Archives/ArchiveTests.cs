@@ -32,7 +32,8 @@ internal abstract class ArchiveTests
                     new CauseOutline(
                         "cleartext",
                         "values stand in clear where they must be sealed",
-                        1) { KnownIssue = "U-1", Issue = "U-1" }));
+                        1)
+                    { KnownIssue = "U-1", Issue = "U-1" }));
             Assert.That(outline with { Causes = [] }, Is.EqualTo(run.Outline with { Causes = [] }));
             Assert.That(speeds.Select(speed => speed.Speed), Is.EquivalentTo(run.Speeds).And.Not.Empty);
             Assert.That(speeds[0].Commit, Is.EqualTo("c0ffee"));

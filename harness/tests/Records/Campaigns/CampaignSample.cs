@@ -16,7 +16,8 @@ internal static class CampaignSample
             "process",
             PlanSample.Of(
                 PlanSample.Rollout(
-                    RolloutAction.Bootstrap, new Trigger { At = TimeSpan.FromSeconds(seconds) })) with { Seed = seed },
+                    RolloutAction.Bootstrap, new Trigger { At = TimeSpan.FromSeconds(seconds) })) with
+            { Seed = seed },
             $"elastickv-jepsen scenario {name} --seed {seed}");
 
     public static CampaignRun Scenario(string name, double seconds = 5, ulong seed = 1)
