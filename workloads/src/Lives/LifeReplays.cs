@@ -17,6 +17,9 @@ internal sealed class LifeReplays(
 {
     private const int MaxBroken = 5, MaxPictures = 5;
 
+    /// <summary>The replays of one life that may miss their aim or lack a base, and so decide no difference.</summary>
+    private const int MaxFutileReplays = 8;
+
     private readonly HashSet<string> _triedFixes = new(StringComparer.Ordinal);
     private readonly AsyncLock _confirming = new();
 
@@ -155,16 +158,18 @@ internal sealed class LifeReplays(
         if (!List().Any(one => NeedsReplay(one) || IsNewlyConfirmed(one)))
             return null;
         using var turn = await _confirming.TakeAsync(stop);
-        LifeTrial? latest = null;
+        var (latest, futile) = (default(LifeTrial), 0);
         for (var count = 0; !IsFull && !List().Any(one => IsBroken(one) && report.IsProven(one)); count++)
         {
-            if (List().Where(NeedsReplay).ToList() is not [_, ..] open)
+            if (List().Where(NeedsReplay).ToList() is not [_, ..] open
+                || (futile >= MaxFutileReplays && !open.Exists(one => one.Change.IsViolation)))
                 break;
             if (count == 1)
                 progress($"confirming a difference after {life}");
             var rests = count % 2 == 1 && open.Exists(one => one.Change.IsExit);
             var replay = await RunAsync(life, rests ? TrialKind.Rested : TrialKind.Replay, lane, stop);
             latest = rests ? latest : replay;
+            futile += replay is { Missed: not null } or { Base: null } ? 1 : 0;
         }
 
         foreach (var failure in List().OrderBy(one => one.Change.Rank).ToList().Where(IsNewlyConfirmed))

@@ -102,10 +102,6 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// <summary>Checks whether a change of state succeeded on only one build.</summary>
     private static bool Diverges(Suspect suspect) => suspect.Forks && !AdminRow.IsRead(suspect.Actual.Sent);
 
-    /// <summary>Names the input of a lost or a new guard, since each needs its own approval; otherwise null.</summary>
-    private static string? NameInput(Suspect suspect) =>
-        suspect.Direction is Direction.Looser or Direction.Stricter ? ReplyChange.NameInput(suspect) : null;
-
     private static bool Repeats(Suspect suspect, Trial trial, int at) => (trial.Differs(at) || trial.EndsBoth(at))
         && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom
         && SuspectList.CoverAllFields([new(trial, at)], suspect);
@@ -114,15 +110,18 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         trial.Baseline.ElementAtOrDefault(at)?.Matches(suspect.Expected) != true;
 
     /// <summary>
-    /// Checks whether a difference is a duplicate: reported differences of the same kind already cover its changed
-    /// fields.
+    /// Checks whether reported differences of the same kind already name all that an approval of this one would. Values
+    /// that vary are named only by their fields.
     /// </summary>
-    private bool IsFound(Suspect suspect) => ListSameKind(suspect) is [_, ..] same && (suspect.Forks
-        ? same.Exists(one => NameInput(one) == NameInput(suspect))
-        : SuspectList.CoverAllFields(same, suspect));
+    private bool IsFound(Suspect suspect)
+    {
+        var same = _found.FindAll(one => one.Suspect.Kind == suspect.Kind);
+        return same is not [] && (suspect.Actual.IsLost || same.Exists(one => ReplyChange.Varies(one.Difference))
+            ? SuspectList.CoverAllFields(same.Select(one => one.Suspect), suspect)
+            : !ListItems(suspect).Except(same.SelectMany(one => ListItems(one.Suspect)), StringComparer.Ordinal).Any());
 
-    private List<Suspect> ListSameKind(Suspect suspect) =>
-        [.. _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind)];
+        static IEnumerable<string> ListItems(Suspect one) => ReplyChange.CreateLine(one, again: null).Items;
+    }
 
     private IEnumerable<string> ListOddLines(int minClusters) =>
         Logs.Baseline.Except(Logs.Candidate, minClusters).Select(kind => $"Only the base logs: {kind}").Concat(
@@ -240,14 +239,15 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         ];
     }
 
-    /// <summary>Adds what needs no replay: new calls, approved changes, and more inputs of a confirmed guard.</summary>
+    /// <summary>Adds what needs no replay: new calls, approved changes, and more items of a failing change.</summary>
     private async Task AddUnreplayedAsync(List<Suspect> repeated, CancellationToken stop)
     {
         foreach (var suspect in repeated.Where(one => !IsFound(one)))
         {
             var difference = DescribeUnshrunk(suspect with { Opinion = await Judge.AssessAsync(suspect, stop) });
             if (difference.Direction == Direction.New || Judge.IsApproved(difference)
-                || (NameInput(suspect) is not null && ListSameKind(suspect) is not []))
+                || (difference.IsForReview && _found.Exists(one => one.Suspect.Kind == suspect.Kind
+                    && !Judge.IsApproved(one.Difference))))
                 _found.Add((suspect, difference));
         }
     }
@@ -313,6 +313,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     {
         Requests = [.. PasteText.Format(example.Sequence.Without(row => row == Pause))],
         Wrong = whole.Wrong,
+        Returns = whole.Returns,
+        Direction = whole.Direction,
+        Subject = whole.Subject,
         Items = whole.Items,
         Approval = whole.Approval,
     };

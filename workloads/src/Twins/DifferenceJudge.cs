@@ -141,7 +141,7 @@ internal sealed class DifferenceJudge
         if (opinion is not { IsRejected: false, Fixes: null })
             return opinion;
         return opinion.ConfirmedBy is null && Corrected.FindReversed(suspect) is { } id
-            ? opinion with { Wrong = $"it is the reply that the fix of {id} must correct" }
+            ? opinion with { Wrong = $"it is the reply that the fix of {id} must correct", Returns = id }
             : opinion with { Fixes = Corrected.FindFixed(suspect) };
     }
 

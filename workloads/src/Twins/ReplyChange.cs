@@ -13,6 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal static class ReplyChange
 {
     private const int MaxFields = 4, MaxShown = 100;
+    private const string VariesIn = "now varies in:";
 
     /// <param name="again">The candidate's reply in another trial. If it differs, the reply counts as varying.</param>
     public static ApprovalLine CreateLine(Suspect suspect, Reply? again)
@@ -40,11 +41,15 @@ internal static class ReplyChange
         return ApprovalLine.Create(direction, subject, items, example, ReplyFilter.EraseIds(suspect.Expected.Text));
     }
 
+    /// <summary>Checks whether a difference is that the candidate's reply varies.</summary>
+    public static bool Varies(TwinDifference difference) =>
+        difference.Items.Any(item => item.Contains(VariesIn, StringComparison.Ordinal));
+
     /// <summary>
     /// Names an admin call with its port and its cluster's state. Clients' requests are generated, so that no two
     /// comparisons need send the same ones, and the guard's own words stand for them.
     /// </summary>
-    public static string NameInput(Suspect suspect)
+    private static string NameInput(Suspect suspect)
     {
         if (suspect.Sequence.Table.Protocol != RequestTable.Admin)
             return $"requests that get \"{Clip(suspect.Guard)}\"{suspect.Sequence.Route.Description}";
@@ -69,7 +74,7 @@ internal static class ReplyChange
             var others = FieldChange.List(old.Value, again.Value).Select(one => one.Field);
             var fields = suspect.Changes.Select(one => one.Field).Intersect(others, StringComparer.Ordinal)
                 .Order(StringComparer.Ordinal);
-            return [$"{Clip(Show(old.Value))} now varies in: {string.Join(", ", fields)}"];
+            return [$"{Clip(Show(old.Value))} {VariesIn} {string.Join(", ", fields)}"];
         }
 
         var changes = Compare(old.Value, now.Value, "").Distinct(StringComparer.Ordinal).Take(MaxFields + 1).ToList();

@@ -149,6 +149,31 @@ internal sealed class LifeReviewTests
     }
 
     [Test]
+    public async Task A_difference_whose_replays_all_miss_their_aim_is_unknown()
+    {
+        Build once = (life, earlier, outcome) => !life.Has("kek link") ? outcome
+            : outcome.Add(earlier == 0 ? LifeOutcome.Keys : LifeOutcome.Missed, "nothing was held");
+
+        var report = await RunAsync(Correct, once, "", $"{Stopped}, kek link, start");
+
+        Assert.That((report.Verdict, report.HasUnconfirmed), Is.EqualTo((Verdict.Unknown, true)));
+    }
+
+    [Test]
+    public async Task A_change_for_review_does_not_hide_an_undecided_violation()
+    {
+        var changed = When(life => life.Has("kek link"), LifeOutcome.Keys, "version 3");
+        Build racy = (life, earlier, outcome) => changed(life, earlier, outcome)
+            .Add(LifeOutcome.Writes, life.Has("kek edges 0") && earlier < 3 ? ["SET fails"] : []);
+
+        var report =
+            await RunAsync(Correct, racy, "", $"{Stopped}, kek link, start", $"{Stopped}, kek edges 0, start");
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(report.Doubts, Has.One.Contains("does not serve"));
+    }
+
+    [Test]
     public async Task A_change_that_hides_most_steps_leaves_the_result_unknown()
     {
         var halting =

@@ -56,6 +56,14 @@ internal sealed class AdminComparisonTests
     }
 
     [Test]
+    public async Task Each_new_value_of_a_field_is_an_item_of_its_own()
+    {
+        var report = await CompareAsync(new KeyStore(), new KeyStore { ExtraKeys = 5 });
+
+        Assert.That(report.ListApprovals().Single().Items, Is.EqualTo(["0 -> 5", "1 -> 6"]));
+    }
+
+    [Test]
     public async Task Random_replies_are_no_difference()
     {
         var random = new SeededRandom(1);
@@ -188,6 +196,8 @@ internal sealed class AdminComparisonTests
 
         public bool CountsRefusals { get; init; }
 
+        public int ExtraKeys { get; init; }
+
         public string? HangsOn { get; init; }
 
         public NodeError? Exit { get; init; }
@@ -214,7 +224,7 @@ internal sealed class AdminComparisonTests
                 JsonNode reply = request.Operation switch
                 {
                     "Keys.Rotate" when !accepts => ReflectiveClient.FormatError("FailedPrecondition", "not leader"),
-                    "Keys.GetCount" => keys,
+                    "Keys.GetCount" => keys + ExtraKeys,
                     "Keys.GetNote" => Note(),
                     _ => RequestTable.Marker,
                 };

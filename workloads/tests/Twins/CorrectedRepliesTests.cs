@@ -31,7 +31,7 @@ internal sealed class CorrectedRepliesTests
         """;
 
     [TestCase("U-55", Incapable, Empty, Capable, ExpectedResult = "fixes U-55")]
-    [TestCase("U-55", Empty, Capable, Capable, ExpectedResult = "wrong, fixes U-55")]
+    [TestCase("U-55", Empty, Capable, Capable, ExpectedResult = "U-55 is back, fixes U-55")]
     [TestCase("U-55", Incapable, Empty, Incapable, ExpectedResult = "review, fixes U-55")]
     [TestCase("U-68", Incapable, Empty, Capable, ExpectedResult = "review")]
     public async Task<string> A_fix_may_change_only_the_replies_that_its_entry_names(
@@ -45,7 +45,7 @@ internal sealed class CorrectedRepliesTests
         var report = await new AdminComparison(pair, reader.Tables[0], time) { Judge = judge }
             .RunAsync(new("old", "new", 1), TimeSpan.Zero, CancellationToken.None);
 
-        return string.Join(", ", report.Differences.Select(one => one.Wrong is null ? report.Label(one) : "wrong"));
+        return string.Join(", ", report.Differences.Select(report.Label));
     }
 
     [TestCase("U-68", "lone, bootstrap, restart", "epoch 0", "epoch 1", ExpectedResult = true)]

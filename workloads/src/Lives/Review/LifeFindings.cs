@@ -18,7 +18,6 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
 {
     private readonly OrderedDictionary<string, LifeRecord> _records = new(StringComparer.Ordinal);
     private readonly List<LifeTrial> _examples = [];
-    private readonly Dictionary<string, LifeTrial> _fixes = new(StringComparer.Ordinal);
     private readonly ImmutableArray<KnownIssue> _proved = [.. bugs.Gone];
     private readonly Lock _lock = new();
 
@@ -32,7 +31,8 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
     public LifeBugs Bugs { get; private set; } = bugs;
 
     /// <summary>For each bug that the candidate has fixed, a trial in which only the base shows it.</summary>
-    public IReadOnlyDictionary<string, LifeTrial> Fixes => _fixes;
+    public ImmutableSortedDictionary<string, LifeTrial> Fixes { get; private set; } =
+        ImmutableSortedDictionary.Create<string, LifeTrial>(StringComparer.Ordinal);
 
     /// <summary>The shorter lives and the pictures of confirmed findings, which are not judged.</summary>
     public List<LifeTrial> ListExamples()
@@ -65,11 +65,11 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
                 .Where(one => trial.Base?[LifeOutcome.Violations].Contains(one) == true
                     && LifeBugs.Find(Bugs.Open, life, one) is null)
                 .Select(violation => (life.Fault?.Step.Name, violation)));
-            foreach (var issue in _byShortest[$"{life}"].Where(issue => !_fixes.ContainsKey(issue.Id)
+            foreach (var issue in _byShortest[$"{life}"].Where(issue => !Fixes.ContainsKey(issue.Id)
                 && FindEffect(issue, life, trial.Base) is not null && DecideFix(issue, life) == Ruling.Fails))
             {
                 Bugs = Bugs with { Gone = Bugs.Gone.Add(issue) };
-                _fixes[issue.Id] = trial;
+                Fixes = Fixes.SetItem(issue.Id, trial);
             }
         }
     }

@@ -58,8 +58,10 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
         var (broken, entries) = (ListBroken(all).ConvertAll(Illustrate), ListChanges(all));
         var fixes = findings.Fixes.Where(fix => !broken.Exists(back => back.Returns == fix.Key)).Select(DescribeFix);
 
-        // A failure that is not confirmed makes the result unknown, unless another one has decided it.
-        var open = all.Exists(IsProven) ? [] : all.Where(Fails).DistinctBy(one => one.Change.Entry).ToList();
+        // A failure that is not confirmed is a doubt, unless one that is at least as bad has decided the result.
+        var (isBroken, isRed) = (broken is not [], all.Exists(IsProven));
+        var open = all.Where(one => Fails(one) && !(one.Change.Direction == Direction.Broken ? isBroken : isRed))
+            .DistinctBy(one => one.Change.Entry).ToList();
 
         // The base cannot be compared after a step that it lacks, however good the candidate is.
         var skipped = steps.Count(step => step.Review is { IsCompared: false, Fork: not { Direction: Direction.New } });
