@@ -198,7 +198,10 @@ internal sealed class ReproCommand
             return issues is [var only] ? await session.TryOneAsync(only) : await session.TryAllAsync(issues);
         AgainstOptions.Check(name, driver.Driver);
         var old = new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
-        var request = _twins.Read(parsed, new RequestFiles([]), template.Subject, old.Node, build.Setup);
+        var request = _twins.Read(parsed, new RequestFiles([]), template.Subject, old.Node, build.Setup) with
+        {
+            BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, stop)),
+        };
         var proof = new FixProof(session, build, build with { Template = old.Repeat(template) }, stop)
         {
             Compare = new ProofComparison(request, known, template.Store, output).RunAsync,
