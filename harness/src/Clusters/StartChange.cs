@@ -101,6 +101,7 @@ internal sealed record StartChange
         return Keks switch
         {
             KekFiles.Both => named,
+            KekFiles.Twice => named with { NextKekFile = node.NextKekFile is null ? null : node.KekFile },
             KekFiles.Next => named with { KekFile = node.NextKekFile ?? node.KekFile, NextKekFile = null },
             _ => named with { NextKekFile = null },
         };

@@ -28,6 +28,8 @@ internal static class FeatureSteps
             new FeatureStep.ResumeRewrite(new KeyCall(KeyVerb.RotateStorage))),
         Create("restart old-kek", "restart the follower with only the old KEK", Start(new() { Keks = KekFiles.First }))
             with { NeedsPair = true },
+        Create("restart same-kek", "give the follower its old KEK as the next", Start(new() { Keks = KekFiles.Twice }))
+            with { NeedsPair = true, IsFault = true },
         Create(
             "restart budgeted",
             $"restart with a budget of {FeatureStep.Spend.Budget} writes",

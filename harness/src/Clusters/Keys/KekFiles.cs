@@ -11,4 +11,7 @@ internal enum KekFiles
 
     /// <summary>Only the replacement KEK.</summary>
     Next,
+
+    /// <summary>The original KEK, also in the place of its replacement.</summary>
+    Twice,
 }
