@@ -133,28 +133,48 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     /// <summary>
     /// Runs many windows at once, and checks them afterwards. Whether a reply comes before the release depends on a
-    /// free processor, so each difference is confirmed alone.
+    /// free processor, so a case that differs or misses its aim is run again among fewer, and a difference is then
+    /// confirmed alone. A violation that no other case can cause is confirmed at once.
     /// </summary>
     private async Task RunWindowsAsync(List<GuardCase> windows, CancellationToken stop)
     {
         var phases = windows.Select(one => one.Phase).DistinctBy(phase => $"{phase}");
-        var left = new Queue<(Life Life, GuardCase? Case)>(windows.Select(one => (one.Life, (GuardCase?)one))
-            .Concat(phases.Select(phase => (phase, default(GuardCase)))));
-        var done = new ConcurrentQueue<List<LifeTrial>>();
-        await DispatchAsync(
-            lane => !IsOver() && left.TryDequeue(out var next) ? () => RunAsync(next.Life, next.Case, lane) : null,
-            stop,
-            WindowLanes);
+        var (done, disturbed) = (new ConcurrentQueue<List<LifeTrial>>(), new ConcurrentQueue<(Life, GuardCase?)>());
+        var all = windows.Select(one => (one.Life, (GuardCase?)one))
+            .Concat(phases.Select(phase => (phase, default(GuardCase))));
+        await RunAllAsync(new(all), WindowLanes.Count, isLastTry: false);
+        await RunAllAsync(disturbed, Math.Max(lanes.Count, WindowLanes.Count / 4), isLastTry: true);
 
         // A change that a phase already shows hides its effects in the windows.
         foreach (var trials in done.OrderBy(trials => trials[0].Life.Depth))
             await CheckAsync(trials, lanes[0], stop);
         await lanes[0].StopAsync(stop);
 
-        async Task RunAsync(Life life, GuardCase? guard, LifeLane lane)
+        Task RunAllAsync(ConcurrentQueue<(Life Life, GuardCase? Case)> left, int atOnce, bool isLastTry) =>
+            DispatchAsync(
+                lane => !IsOver() && left.TryDequeue(out var next)
+                    ? () => RunAsync(next.Life, next.Case, lane, isLastTry)
+                    : null,
+                stop,
+                [.. WindowLanes.Take(atOnce)]);
+
+        async Task RunAsync(Life life, GuardCase? guard, LifeLane lane, bool isLastTry)
         {
-            var trials = await _replays.RunStepsAsync(life, guard?.Phase.Depth ?? -1, lane, stop);
-            done.Enqueue(trials);
+            var trials = await lane.RunStepsAsync(life, guard?.Phase.Depth ?? -1, stop);
+
+            // If a third of the cases differ, the builds do.
+            if (!isLastTry && disturbed.Count <= windows.Count / 3 && !trials.Exists(trial => trial.ShowsHarm)
+                && trials.Exists(trial => trial.Differs || trial.Missed is not null))
+            {
+                disturbed.Enqueue((life, guard));
+                return;
+            }
+
+            trials = await _replays.KeepAsync(trials, lane, stop);
+            if (trials.Exists(_replays.HasPlainViolation))
+                await CheckAsync(trials, lane, stop);
+            else
+                done.Enqueue(trials);
             if (guard is not null)
                 CountCase(trials[^1]);
         }

@@ -31,6 +31,23 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
         return new(life, both[0], both[1], kind);
     }
 
+    /// <summary>Runs the steps of a life that follow step <c>after</c>.</summary>
+    public async Task<List<LifeTrial>> RunStepsAsync(Life whole, int after, CancellationToken stop)
+    {
+        var trials = new List<LifeTrial>();
+        foreach (var life in whole.ListPrefixes(after).Where(life => !life.IsStopped))
+        {
+            // Nothing but a start reaches a node that has exited.
+            if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
+                continue;
+            trials.Add(await RunAsync(life, TrialKind.First, stop));
+            if (trials[^1].Candidate.IsUnsupported)
+                break;
+        }
+
+        return trials;
+    }
+
     public Task StopAsync(CancellationToken stop) =>
         Task.WhenAll(baseline?.StopAsync(stop) ?? Task.CompletedTask, candidate.StopAsync(stop));
 

@@ -46,19 +46,13 @@ internal sealed class LifeReplays(
     }
 
     /// <summary>Runs the steps of a life that follow step <c>after</c>, and repairs what is then refused.</summary>
-    public async Task<List<LifeTrial>> RunStepsAsync(Life whole, int after, LifeLane lane, CancellationToken stop)
-    {
-        var trials = new List<LifeTrial>();
-        foreach (var life in whole.ListPrefixes(after).Where(life => !life.IsStopped))
-        {
-            // Nothing but a start reaches a node that has exited.
-            if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
-                continue;
-            trials.Add(await RunAsync(life, TrialKind.First, lane, stop));
-            if (trials[^1].Candidate.IsUnsupported)
-                break;
-        }
+    public async Task<List<LifeTrial>> RunStepsAsync(Life whole, int after, LifeLane lane, CancellationToken stop) =>
+        await KeepAsync(await lane.RunStepsAsync(whole, after, stop), lane, stop);
 
+    /// <summary>Records the trials that a lane has just run, and repairs what is then refused.</summary>
+    public async Task<List<LifeTrial>> KeepAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
+    {
+        trials.ForEach(record);
         return await RepairAsync(trials[^1], lane, stop) is { } repaired ? [.. trials, repaired] : trials;
     }
 
@@ -71,6 +65,10 @@ internal sealed class LifeReplays(
         && (last.Differs || !last.MayKeepDamage)
             ? await RunAsync(last.Life.Then("repair"), TrialKind.First, lane, stop)
             : null;
+
+    /// <summary>Whether a trial has an unlisted violation that neither a busy machine nor a race explains.</summary>
+    public bool HasPlainViolation(LifeTrial trial) =>
+        findings.Decide(trial.Life).Exists(one => one is { Passes: false, IsRacy: false, Change.IsViolation: true });
 
     /// <summary>Checks the trials of a life's last steps. Returns those from which it may be extended.</summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)

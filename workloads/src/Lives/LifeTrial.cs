@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+
 namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>The outcomes of one life on the base and candidate builds.</summary>
@@ -21,4 +23,8 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
         ? null
         : Candidate[LifeOutcome.Missed].Concat(Base?[LifeOutcome.Missed] ?? Candidate[LifeOutcome.Missed])
             .FirstOrDefault();
+
+    /// <summary>Whether the candidate has a crash or a violation that no slow machine explains.</summary>
+    public bool ShowsHarm =>
+        Candidate.HasCrashed || Candidate[LifeOutcome.Violations].Any(found => found != LifeViolations.NotServing);
 }

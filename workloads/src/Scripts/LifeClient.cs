@@ -16,12 +16,14 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// </summary>
 internal sealed class LifeClient(StepContext step)
 {
+    public const int Tries = 4, RetryMilliseconds = 150;
+
     /// <summary>
     /// The key prefixes of RawKV and Redis values, which map to different Raft groups in a two-group cluster.
     /// </summary>
     private const string Raw = "r.", Text = "s.";
 
-    private const int ValueLength = 40, Tries = 4, RetryMilliseconds = 150;
+    private const int ValueLength = 40;
 
     public static string NameLoss(Canary written) => IsRaw(written) ? LifeViolations.LostPut : LifeViolations.LostSet;
 
@@ -83,7 +85,8 @@ internal sealed class LifeClient(StepContext step)
                     Check(written, replies[at].Bytes);
             }
 
-            var retries = await PrepareRetryAsync("GET", failed.ConvertAll(one => one.Failure), tried);
+            var failures = failed.ConvertAll(one => one.Failure);
+            var retries = await ReadFailure.PrepareRetryAsync(step, "GET", failures, tried);
             unread = retries ? failed.ConvertAll(one => one.Written) : [];
         }
     }
@@ -188,26 +191,10 @@ internal sealed class LifeClient(StepContext step)
             var answer = await AnswerAsync(name, call);
             if (call.Exception?.InnerException is not GrpcException error)
                 return await call;
-            if (!await PrepareRetryAsync(method, [new(answer, $"{error.Status}: {error.Message}")], tried))
+            var failure = new ReadFailure(answer, $"{error.Status}: {error.Message}");
+            if (!await ReadFailure.PrepareRetryAsync(step, method, [failure], tried))
                 return null;
         }
-    }
-
-    /// <summary>
-    /// Waits for a leader and returns true if these failures may pass. Otherwise records them, and returns false.
-    /// </summary>
-    private async Task<bool> PrepareRetryAsync(string name, List<ReadFailure> failures, int tried)
-    {
-        var isServing = step.CanServe && !step.IsStalled && !failures.Exists(failure => failure.IsTimeout);
-        if (tried < Tries && isServing && failures is not [] && failures.TrueForAll(failure => failure.MayPass))
-        {
-            await step.SleepAsync((tried - 1) * RetryMilliseconds);
-            await step.SettleAsync(awaitsRegistration: false);
-            return true;
-        }
-
-        failures.ForEach(failure => failure.AddTo(step.Outcome, name, isServing));
-        return false;
     }
 
     private void Check(Canary written, ReadOnlyMemory<byte> read)

@@ -11,7 +11,26 @@ internal sealed record ReadFailure(string Answer, string Error)
     public bool IsTimeout => Answer == StepContext.NoAnswer || LawfulErrors.Classify(Error) == ErrorMeaning.Timeout;
 
     /// <summary>Whether a correct node can give this error for a while, as during an election.</summary>
-    public bool MayPass => !IsTimeout && LawfulErrors.Classify(Error) is not null;
+    public bool MayPass => !IsTimeout
+        && (Answer.StartsWith("503 ", StringComparison.Ordinal) || LawfulErrors.Classify(Error) is not null);
+
+    /// <summary>
+    /// Waits for a leader and returns true if these failures may pass. Otherwise records them, and returns false.
+    /// </summary>
+    public static async Task<bool> PrepareRetryAsync(
+        StepContext step, string request, List<ReadFailure> failures, int tried)
+    {
+        var isServing = step.CanServe && !step.IsStalled && !failures.Exists(failure => failure.IsTimeout);
+        if (tried < LifeClient.Tries && isServing && failures is not [] && failures.TrueForAll(one => one.MayPass))
+        {
+            await step.SleepAsync((tried - 1) * LifeClient.RetryMilliseconds);
+            await step.SettleAsync(awaitsRegistration: false);
+            return true;
+        }
+
+        failures.ForEach(failure => failure.AddTo(step.Outcome, request, isServing));
+        return false;
+    }
 
     /// <summary>
     /// Records a failure that was not retried, or has lasted. It is no loss of data if the node has not answered, or if

@@ -84,22 +84,28 @@ internal sealed partial class WindowClients(StepContext step)
     public async Task CheckAsync()
     {
         foreach (var write in step.State.ClientWrites.TakeWhile(_ => !step.IsStalled))
-        {
-            var (answer, body) = await ReadAsync(write, step.Leader, step.Timeout);
-            if (body.Contains(write.Value, StringComparison.Ordinal))
-                continue;
-            step.Outcome.Evidence.AddFailure(
-                $"a read of the {write.Protocol} {write.Name}", answer == LifeOutcome.Accepted ? "no value" : answer);
-            if (answer == StepContext.NoAnswer)
-                step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
-            else if (answer == LifeOutcome.Accepted || answer.StartsWith("404", StringComparison.Ordinal))
-                step.Outcome.Add(LifeOutcome.Violations, $"{LifeViolations.LostWrite}: {write.Protocol}");
-            else
-                step.Outcome.Add(LifeOutcome.Violations, LifeViolations.Unreadable);
-        }
+            await CheckAsync(write);
     }
 
     private static JsonObject FormatText(string text) => new() { ["S"] = text };
+
+    private async Task CheckAsync(ClientWrite write)
+    {
+        var request = $"a read of the {write.Protocol}";
+        for (var tried = 1; ; tried++)
+        {
+            var (answer, body) = await ReadAsync(write, step.Leader, step.Timeout);
+            if (body.Contains(write.Value, StringComparison.Ordinal))
+                return;
+            var isEmpty = answer == LifeOutcome.Accepted;
+            step.Outcome.Evidence.AddFailure($"{request} {write.Name}", isEmpty ? "no value" : answer);
+            if (isEmpty || answer.StartsWith("404", StringComparison.Ordinal))
+                step.Outcome.Add(LifeOutcome.Violations, $"{LifeViolations.LostWrite}: {write.Protocol}");
+            else if (await ReadFailure.PrepareRetryAsync(step, request, [new(answer, answer)], tried))
+                continue;
+            return;
+        }
+    }
 
     private Task<(string Answer, string Body)> ReadAsync(ClientWrite write, ScriptedNode node, TimeSpan timeout) =>
         write.Protocol switch

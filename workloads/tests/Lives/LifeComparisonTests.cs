@@ -169,31 +169,6 @@ internal sealed class LifeComparisonTests
         Assert.That(lines.Count(line => line.EndsWith("guard cases", StringComparison.Ordinal)), Is.LessThan(2));
     }
 
-    [TestCase(1, Verdict.Valid)]
-    [TestCase(100, Verdict.Invalid)]
-    public async Task A_late_reply_in_a_window_is_confirmed_after_all_windows(int times, Verdict verdict)
-    {
-        var windows = GuardTable.Cases.Where(one => one.Life.HasVoters).Take(3).ToList();
-        var (first, order) = (windows[0].Life.Parent, new List<Life>());
-        await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner((life, earlier, outcome) =>
-        {
-            order.Add(life);
-            return outcome.Add(LifeOutcome.Answer, life == first && earlier < times ? ["SET at n2 waits"] : []);
-        }));
-        var comparison = new LifeComparison([lane], new([], []), new FakeTimeProvider())
-        {
-            Budget = TimeSpan.Zero,
-            MayOverrun = true,
-            Guards = windows,
-        };
-
-        var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
-
-        Assert.That(report.Verdict, Is.EqualTo(verdict));
-        Assert.That(order.TakeWhile(life => life != windows[^1].Life).Count(life => life == first), Is.EqualTo(1));
-        Assert.That(order.Count(life => life == first), Is.GreaterThan(1));
-    }
-
     [TestCase(LifeOutcome.Report, "GetCapability: epoch 7", ExpectedResult = true)]
     [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore, ExpectedResult = false)]
     public async Task<bool> Guard_cases_go_on_after_a_change_that_can_be_approved(string field, string fact)

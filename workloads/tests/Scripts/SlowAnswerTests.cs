@@ -31,6 +31,11 @@ internal sealed class SlowAnswerTests
     [TestCase("ERR a new error", ExpectedResult = false)]
     public bool A_read_is_repeated_only_after_a_lawful_error(string error) => new ReadFailure("failed", error).MayPass;
 
+    [TestCase("503 ServiceUnavailable", ExpectedResult = true)]
+    [TestCase("500 InternalError", ExpectedResult = false)]
+    public bool A_read_over_http_is_repeated_only_if_the_node_cannot_serve(string answer) =>
+        new ReadFailure(answer, answer).MayPass;
+
     [TestCase("ERR context deadline exceeded", true, LifeViolations.NotServing)]
     [TestCase("NOTLEADER leader not found", false, LifeViolations.NotServing)]
     [TestCase("NOTLEADER leader not found", true, LifeViolations.Unreadable)]

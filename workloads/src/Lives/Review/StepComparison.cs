@@ -80,7 +80,10 @@ internal sealed partial class StepComparison
             HasBadInput = Life.IsDamaged,
             HarmsBase = _spared.Exists(kind => kind != LifeViolations.NotServing),
             StallsBase = _spared.Contains(LifeViolations.NotServing),
-            StoresKeys = keysBefore is not null && keysBefore != DigestKeys(_now),
+
+            // Of two overlapping calls at which the base halts, the accepted one is meant to store a key.
+            StoresKeys = keysBefore is not null && keysBefore != DigestKeys(_now)
+                && !(_oldCourse.Exit is not null && _course.AcceptsOneOfSeveral),
             IsRefusedByBug = bug is not null,
         });
         return new(_trial, direction, Subject, direction == Direction.New ? Life.Step.Name : NameInput(direction))

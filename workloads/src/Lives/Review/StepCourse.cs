@@ -49,6 +49,8 @@ internal sealed partial class StepCourse
     /// <summary>The reply to each call of the step. A step's only call has an empty name.</summary>
     public ImmutableSortedDictionary<string, string> Calls { get; }
 
+    public bool AcceptsOneOfSeveral => Calls.Any(call => call is { Key: not "", Value: LifeOutcome.Accepted });
+
     /// <summary>The field of the outcome that shows this course.</summary>
     public string Field => Ending switch
     {
