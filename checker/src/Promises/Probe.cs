@@ -21,6 +21,9 @@ internal sealed record Probe(string Promise, string Name, string? Reason = null)
     /// </summary>
     internal string? LaterRefusal { get; init; }
 
+    /// <summary>A wider pattern for a check that elastickv has yet to write, and whose words are unknown.</summary>
+    internal string? OtherWords { get; init; }
+
     /// <summary>
     /// A suffix that gives this probe's findings their own signature. A known bug here then does not mask other probes
     /// of the same guarantee.
@@ -54,7 +57,10 @@ internal sealed record Probe(string Promise, string Name, string? Reason = null)
             ? new InventoryLine(Formats.Inventories.Topic.Refusal, [words]) { Like = Reason }
             : null;
 
-    internal bool IsOwnReason(string refusal) =>
-        Inventory.Current.Rewords(Reason!, refusal) || Regex.IsMatch(
-            refusal, Reason!, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));
+    internal bool IsOwnReason(string refusal) => Inventory.Current.Rewords(Reason!, refusal) || Has(refusal, Reason!);
+
+    internal bool Allows(string refusal) => IsOwnReason(refusal) || (OtherWords is { } words && Has(refusal, words));
+
+    private static bool Has(string refusal, string pattern) => Regex.IsMatch(
+        refusal, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));
 }

@@ -85,7 +85,7 @@ internal sealed class ProbeChecker : IChecker
     }
 
     private static bool IsPreempted(Probe probe, ProbeAnswered answer) =>
-        probe.Reason is not null && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer)
+        probe.Reason is not null && answer.Result == ProbeResult.Refused && !probe.Allows(answer.Answer)
         && !probe.WasPassed(answer.Answer);
 
     /// <summary>
@@ -120,7 +120,7 @@ internal sealed class ProbeChecker : IChecker
             (null, _) when answer.Expected is { } expected && expected != answer.Answer =>
                 new(Broken, $"On {node}, {probe.Name} gave \"{answer.Answer}\" instead of \"{expected}\"."),
             (not null, ProbeResult.Accepted) => new(Broken, $"{node} did not refuse {probe.Name}: {answer.Answer}"),
-            (not null, _) when !probe.IsOwnReason(answer.Answer) =>
+            (not null, _) when !probe.Allows(answer.Answer) =>
                 new(WrongReason, Describe(probe, answer, node)),
             _ => null,
         };

@@ -15,7 +15,7 @@ internal static class Probes
     private const string Rows = "edited-rows-refused", Integrity = "integrity|tag mismatch";
     private const string Answers = "admin-answers-true", Commands = "operator-commands";
     private const string LoggedCutover = "cutovers-match-log", Environment = "kek-from-environment";
-    private const string Collision = "collid|collision|same 16-bit";
+    private const string Collision = "collid|collision|same 16-bit", AboutKey = "key|dek|log|entr|snapshot";
     internal const string Behind = "raft_applied_index is behind", Rollback = "at or below the local writer-registry";
 
     public static readonly Probe StorageVoterDown = new(Gate, "a storage cutover with a voter down", GateReason);
@@ -54,10 +54,13 @@ internal static class Probes
     public static readonly Probe LateBootstrap = new(Halts, "the first bootstrap again after a rotation");
 
     public static readonly Probe RaftKeyInUse =
-        new("raft-key-kept-while-needed", "retiring a raft key that the log needs", "referenc|raft log|WAL");
+        new("raft-key-kept-while-needed", "retiring a raft key that the log needs", "referenc|raft log|WAL")
+        {
+            OtherWords = AboutKey,
+        };
 
     public static readonly Probe ActiveRaftKey =
-        new("raft-key-kept-while-needed", "retiring the active raft key", "active");
+        new("raft-key-kept-while-needed", "retiring the active raft key", "active") { OtherWords = AboutKey };
 
     public static readonly Probe StorageEpochExhausted =
         new("exhausted-epoch-refused", "a start with storage epoch 65535", "0xFFFF");

@@ -21,6 +21,13 @@ internal sealed class ProbesTests
 
     [Test]
     public void No_guard_takes_an_unrelated_error_for_its_refusal() => Assert.That(
-        Probes.All.Where(probe => probe.Reason is not null && probe.IsOwnReason("context deadline exceeded")),
+        Probes.All.Where(probe => probe.Reason is not null && probe.Allows("context deadline exceeded")),
         Is.Empty);
+
+    [TestCase("DEK 2 is still in use on n3", ExpectedResult = true)]
+    [TestCase("n1 keeps 14 entries above its snapshot", ExpectedResult = true)]
+    [TestCase("encryption: not leader", ExpectedResult = false)]
+    [TestCase("encryption: n1 cannot be asked", ExpectedResult = false)]
+    public bool A_retirement_may_be_refused_in_any_words_about_the_key(string refusal) =>
+        Probes.RaftKeyInUse.Allows(refusal) && Probes.ActiveRaftKey.Allows(refusal);
 }

@@ -13,7 +13,7 @@ internal static class SimilarNames
     [
         (Feature.Rewrap, Role.Call, "wrap|kek"),
         (Feature.Rewrap, Role.PreviousKek, "^(?=.*kek).*(prev|old|former|fallback|legacy)"),
-        (Feature.Rewrap, Role.NextKek, "^(?=.*kek).*(next|new|pending|second|target)"),
+        (Feature.Rewrap, Role.NextKek, "^(?=.*kek).*(next|new|pending|second|target|file|path)"),
         (Feature.Rewrite, Role.Call, "rewrit|reencrypt|reseal|recrypt"),
         (Feature.Rewrite, Role.Status, "rewrit|reencrypt|reseal|recrypt"),
         (Feature.Retire, Role.Call, "retire|(drop|delete|remove|destroy|unload|purge|revoke).*(dek|key)"),

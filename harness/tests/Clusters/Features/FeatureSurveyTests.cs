@@ -16,6 +16,7 @@ internal sealed class FeatureSurveyTests
     }
 
     [TestCase("rewrap call=RewrapDeks previous-kek=kekPrevFile", "kekPrevFile", "RewrapDeks()", "CheckKEK()")]
+    [TestCase("rewrap call=RewrapDeks next-kek=kekUpcomingFile", "kekUpcomingFile", "RewrapDeks()")]
     [TestCase("rewrap call=RotateKEK next-kek=newKekFile", "newKekFile", "RotateKEK()")]
     [TestCase("retire call=RetireKey key=key_id", "", "RetireKey(uint64 term, uint32 key_id)", "GetDEKUsage()")]
     [TestCase("retire call=UnloadDEK", "", "UnloadDEK(uint32 dek_id)")]
