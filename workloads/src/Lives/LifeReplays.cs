@@ -116,6 +116,20 @@ internal sealed class LifeReplays(
 
     private static bool IsBroken(LifeFinding finding) => finding.Change.Direction == Direction.Broken;
 
+    /// <summary>
+    /// Whether the shorter life lacks a step without which a later one is an operator's mistake: the bootstrap before
+    /// other key changes, or the second KEK and the rewrap before a start with only that KEK.
+    /// </summary>
+    private static bool AddsMistake(Life life, Life shorter)
+    {
+        return (!shorter.HasKeys && shorter.ListPrefixes().Exists(one => one.Step.ChangesKeys))
+            || (shorter.Has("restart next-kek") && (Loses("both-keks") || Loses("rewrap")));
+
+        bool Loses(string word) => Mentions(life, word) && !Mentions(shorter, word);
+
+        static bool Mentions(Life whole, string word) => whole.ListPrefixes().Exists(one => one.Step.Has(word));
+    }
+
     private bool NeedsReplay(LifeFinding finding)
     {
         var (entry, item) = (finding.Change.Entry, finding.Change.Item);
@@ -212,9 +226,7 @@ internal sealed class LifeReplays(
             skipped += await TryAsync(plainer) ? 0 : 1;
         for (var depth = life.Depth - 1; depth > 0; depth--)
         {
-            // Without its bootstrap, a life's other key changes are invalid calls.
-            if (life.Remove(depth) is { } shorter
-                && !(!shorter.HasKeys && shorter.ListPrefixes().Exists(one => one.Step.ChangesKeys)))
+            if (life.Remove(depth) is { } shorter && !AddsMistake(life, shorter))
                 await TryAsync(shorter);
         }
 

@@ -93,6 +93,19 @@ internal sealed class WindowComparisonTests
         Assert.That(report.Verdict, Is.EqualTo(verdict));
     }
 
+    [Test]
+    public async Task A_life_that_drops_the_old_kek_is_not_shrunk_to_one_without_the_rewrap()
+    {
+        var window = FeatureLives.All.First(one => one.Life.HasVoters && one.Life.Has("restart next-kek"));
+
+        var report = await RunAsync(
+            [window], Correct, When(life => life.Has("restart next-kek"), LifeOutcome.Status, "exits: wrong KEK"));
+
+        var steps = string.Join('\n', report.ListDetails());
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(steps, Does.Contain("the next KEK as well").And.Contain("rewrap").And.Not.Contain("cutover"));
+    }
+
     private static async Task<TwinReport> RunAsync(List<GuardCase> windows, Build old, Build now)
     {
         await using var lane = new LifeLane(new FakeRunner(old), new FakeRunner(now));
