@@ -43,6 +43,17 @@ internal sealed class PairedRunsTests
     }
 
     [Test]
+    public void A_cause_is_grave_if_a_repeat_on_either_build_shows_it_so([Values] bool onNew, [Values] bool onBase)
+    {
+        var result = Compare(
+            run => Showing(Stale with { IsGrave = onNew && run > 0 }),
+            _ => Showing(Stale with { IsGrave = onBase }),
+            repeat: 2);
+
+        Assert.That(result.Causes.Single().IsGrave, Is.EqualTo(onNew || onBase));
+    }
+
+    [Test]
     public void A_certain_bug_takes_four_pairs_and_is_the_only_one_blamed()
     {
         var result = Compare(_ => Showing(Crash, Stale), _ => Showing(Crash));

@@ -55,6 +55,20 @@ internal sealed class SeriesTests : IDisposable
             RunSample.Of(Judged(verdict), timeline[..events], KnownIssueChoice.Nothing.Policy);
     }
 
+    [TestCase("write-lost", null, ExpectedResult = true)]
+    [TestCase("write-lost", "U-08 link", ExpectedResult = false)]
+    [TestCase("not-atomic", null, ExpectedResult = false)]
+    public bool A_stale_read_is_grave_as_the_effect_of_an_unlisted_lost_write(string root, string? known)
+    {
+        var stale = Judged(Verdict.Invalid);
+        var cause = stale.Causes[0] with { Mechanism = root, Signature = root, Known = known };
+        var sought = SoughtCause.Of(Sample(stale).Symptoms.Single());
+
+        return sought.IsGraveIn(Sample(stale with { Causes = [cause with { Consequences = ["stale-read"] }] }));
+
+        static RunSample Sample(RunVerdict verdict) => RunSample.Of(verdict, [], KnownIssueChoice.Nothing.Policy);
+    }
+
     [Test]
     public void Repeats_end_with_the_count_of_runs_that_reached_the_trigger()
     {

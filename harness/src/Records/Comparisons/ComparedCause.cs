@@ -22,6 +22,10 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Step { get; init; }
 
+    /// <summary>Whether a run of either build showed it as part of exposed data or a lost write.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGrave { get; init; }
+
     /// <inheritdoc cref="CauseIdentity.Appearance"/>
     [JsonIgnore]
     public string Appearance => new CauseIdentity(Signature, Signature) { Step = Step }.Appearance;

@@ -15,10 +15,9 @@ internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
     /// <summary>The base build's commit as given by the user, or null.</summary>
     public string? NamedCommit { get; init; }
 
-    /// <summary>The build's short commit, or else the name of its file or image.</summary>
-    public string Label => Node is { Commit: { } commit, IsModified: false }
-        ? commit[..Math.Min(commit.Length, 8)]
-        : Path.GetFileName(Node.Node);
+    /// <summary>The commit that names the build in reports; null if it is unknown, or the tree had changes.</summary>
+    public string? ShortCommit =>
+        Node is { Commit: { } commit, IsModified: false } ? commit[..Math.Min(commit.Length, 8)] : null;
 
     /// <summary>
     /// Retargets a run request at the base build. Any planted defect is removed, because it represents the candidate's

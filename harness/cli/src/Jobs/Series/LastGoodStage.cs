@@ -27,7 +27,8 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
 {
     private static readonly Tally Once = new(Shown: 1, Runs: 1, Findings: 1);
 
-    private LastGoodResult _result = new(lastGood.Label, []);
+    // A file's name would not tell the builds apart: both are usually called elastickv.
+    private LastGoodResult _result = new(lastGood.ShortCommit ?? "the last good build", []);
 
     public string Name => "sorting of new causes";
 
@@ -110,7 +111,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
                 left.RemoveAll(own.Contains);
 
                 // Without a repeat, a comparison gives the night's own run as the candidate's count.
-                if (own.MaxBy(one => one.Verdict) is { } worst)
+                if (own.MaxBy(one => (one.IsGrave, one.Verdict)) is { } worst)
                 {
                     Add(context, cause, RetrialKind.Repeats,
                         plan.Runs.Candidate.Count > 1 ? worst : worst with { Candidate = default });
@@ -137,7 +138,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
     private void Add(StageContext context, Cause cause, RetrialKind kind, ComparedCause result)
     {
         var trial = new Retrial(CauseSorting.Name(cause), kind, result);
-        context.HasFailed |= result.Verdict == Verdict.Invalid;
+        context.HasFailed |= result.Verdict == Verdict.Invalid || result.IsGrave;
         _result = _result with { Trials = _result.Trials.Add(trial) };
         _result.Write(context.Folder.Root);
         context.Output.WriteLine(PrintableText.Of($"  {trial.Cause}. {trial.Describe(_result.Build)}"));

@@ -179,6 +179,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
                     Run = _candidate[one.FirstRun].Folder,
                     Known = one.Seen.Known,
                     Step = one.Seen.Known is null ? one.Seen.Step : null,
+                    IsGrave = _candidate.Concat(_base).Any(one.Cause.IsGraveIn),
                 })
                 .Concat(FindFixes())
                 .OrderBy(cause => cause.Status),

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -66,16 +67,23 @@ internal sealed record RunSample(
         {
             var (isKnown, trigger) = (policy.AcceptsKnown && cause.Known is not null, milestones.FindTrigger(cause));
             var identity = CauseIdentity.Of(cause);
+            var isGrave = CauseSorting.IsNew(cause) && CauseGravity.IsGrave(cause);
             yield return new Symptom(identity.Name, cause.Mechanism, Math.Max(1, cause.Findings), trigger)
             {
                 Step = identity.Step,
+                IsGrave = isGrave,
                 IsAccepted = isKnown && cause.NotAccepted.IsEmpty,
                 Known = isKnown && cause.NotAccepted.IsEmpty ? cause.Known : null,
             };
             foreach (var name in cause.Consequences)
             {
                 var isAccepted = isKnown && !cause.NotAccepted.Contains(name);
-                yield return new Symptom(name, name, 1, trigger) { IsConsequence = true, IsAccepted = isAccepted };
+                yield return new Symptom(name, name, 1, trigger)
+                {
+                    IsConsequence = true,
+                    IsAccepted = isAccepted,
+                    IsGrave = isGrave && !isAccepted,
+                };
             }
         }
     }

@@ -25,6 +25,9 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
 
     public bool IsShownBy(RunSample run) => run.Symptoms.Any(Matches);
 
+    /// <summary>Checks whether a run showed the cause together with exposed data or a lost write.</summary>
+    public bool IsGraveIn(RunSample run) => run.Symptoms.Any(symptom => symptom.IsGrave && Matches(symptom));
+
     /// <summary>Checks whether a run showed the cause or met the conditions to show it.</summary>
     public bool Counts(RunSample run) => IsShownBy(run) || !FindMissing(run).Any();
 

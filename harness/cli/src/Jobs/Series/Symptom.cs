@@ -21,6 +21,10 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     /// </summary>
     public bool IsCount { get; init; }
 
+    /// <summary>Whether it is, or follows from, an unlisted cause of exposed data or lost writes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGrave { get; init; }
+
     /// <summary>The known issue that explains this symptom, if any. Several issues can share a signature.</summary>
     public string? Known { get; init; }
 

@@ -12,7 +12,7 @@ internal static class CauseSorting
     /// <param name="trials">What its request file, or repeats of its plan, gave on both builds.</param>
     public static CauseClass Sort(IReadOnlyList<Cause> sightings, IReadOnlyList<ComparedCause> trials)
     {
-        if (sightings.Any(CauseGravity.IsGrave))
+        if (sightings.Any(CauseGravity.IsGrave) || trials.Any(trial => trial.IsGrave))
             return CauseClass.Grave;
         if (trials.Any(trial => trial.Verdict == Verdict.Invalid))
             return CauseClass.Regression;

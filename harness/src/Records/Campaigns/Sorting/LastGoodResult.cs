@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 /// <c>last-good.json</c>: what a nightly's new causes did on both builds. It holds no conclusions, so that a merge
 /// sorts each cause by the evidence of all shards.
 /// </summary>
-/// <param name="Build">The commit or name of the last good build.</param>
+/// <param name="Build">What reports call the last good build: its commit, if that is known.</param>
 internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Trials) : IStageResult
 {
     private const string FileName = "last-good.json";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
 /// <summary>A new cause's class, with the words in which reports give it.</summary>
-/// <param name="LastGood">The commit or name of the last good build.</param>
+/// <param name="LastGood">What reports call the last good build.</param>
 internal sealed record SortedCause(CauseClass Class, string LastGood, ImmutableArray<Retrial> Trials)
 {
     /// <summary>The best verdict that the campaign can have with this cause.</summary>
@@ -26,7 +26,10 @@ internal sealed record SortedCause(CauseClass Class, string LastGood, ImmutableA
 
     public IEnumerable<string> Notes => (Class, Trials) switch
     {
-        (CauseClass.Grave, _) => ["Exposed data and lost writes fail until they are fixed or listed."],
+        (CauseClass.Grave, _) when Trials.Any(trial => trial.Result.IsGrave) =>
+            ["In a repeat it exposed data or lost a write, so it fails until it is fixed or listed."],
+        (CauseClass.Grave, _) =>
+            ["Exposed data, lost writes and unexplained final reads fail until they are fixed or listed."],
         (_, []) => [$"It was not tried on {LastGood}."],
         _ => Trials.Select(trial => trial.Describe(LastGood)).Distinct(StringComparer.Ordinal),
     };

@@ -99,6 +99,17 @@ internal sealed class CauseSortingTests : IDisposable
     }
 
     [Test]
+    public void An_old_bug_fails_if_it_lost_a_write_in_a_repeat()
+    {
+        Store("1/1", ["swarm-stale-read"], (Stale, OnBoth with { IsGrave = true }));
+
+        var result = Merge();
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(CampaignConclusion.Of(result, "."), Does.Contain("In a repeat it exposed data or lost a write"));
+    }
+
+    [Test]
     public void Without_a_last_good_build_a_new_cause_fails()
     {
         LastGoodResult.Delete(Store("1/1", ["nan-score"], (Nan, OnBoth)).Root);
