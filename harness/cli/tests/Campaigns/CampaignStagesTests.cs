@@ -48,13 +48,27 @@ internal sealed class CampaignStagesTests
         Assert.That(Reserve(sorting, "cleartext"), Is.Zero);
         Assert.That(Reserve(sorting, "stale-read", "stale-read"), Is.EqualTo(2));
         Assert.That(Reserve(sorting, "stale-read", "not-atomic", "left-out", "wrong-order"), Is.EqualTo(6));
+        Assert.That(SortingTime.Reserve(sorting, [Show("stale-read")], hasFailed: true), Is.EqualTo(TimeSpan.Zero));
 
-        static double Reserve(CampaignOrder order, params string[] causes) => SortingTime.Reserve(
-            order,
-            causes.Select(cause => CampaignSample.Outcome(CampaignSample.Run(cause), Verdict.Invalid, seconds: 60) with
+        static double Reserve(CampaignOrder order, params string[] causes) =>
+            SortingTime.Reserve(order, causes.Select(Show), hasFailed: false).TotalMinutes;
+
+        static CampaignOutcome Show(string cause) =>
+            CampaignSample.Outcome(CampaignSample.Run(cause), Verdict.Invalid, seconds: 60) with
             {
                 Judgement = CampaignSample.Judgement(Verdict.Invalid, mechanism: cause),
-            })).TotalMinutes;
+            };
+    }
+
+    [TestCase("")]
+    [TestCase(" --against /bin/false")]
+    public async Task A_short_nightly_has_time_for_all_guard_cases(string options)
+    {
+        Assert.That(await FindFirstStageAsync("10m"), Is.EqualTo(await FindFirstStageAsync("20m")));
+
+        async Task<string> FindFirstStageAsync(string budget) =>
+            (await PlanAsync($"nightly --budget {budget}{options}".Split(' ')))
+                .Split('\n').Single(line => line.StartsWith("time: ", StringComparison.Ordinal)).Split(',')[0];
     }
 
     [TestCase("", false)]

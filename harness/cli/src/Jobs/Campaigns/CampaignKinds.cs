@@ -48,13 +48,13 @@ internal static class CampaignKinds
             Answers = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
             {
                 Seed = usual.Base is null ? order.AllRuns.Max(run => run.Plan.Seed) : usual.Seed,
-                Duration = Clamp(order.Budget / 10, MaxAnswers),
+                Duration = usual.Base is null ? Clamp(order.Budget / 10, MaxAnswers) : FitLives(order.Budget / 10),
                 SendsAll = true,
             },
             Lives = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
             {
                 Seed = order.AllRuns.Max(run => run.Plan.Seed),
-                Duration = Clamp(order.Budget / 10, MaxAnswers),
+                Duration = FitLives(order.Budget / 10),
                 SendsAll = true,
             },
             Cost = (order, usual) => order.Budget.TotalMinutes < 20 ? null : usual,
@@ -84,4 +84,8 @@ internal static class CampaignKinds
 
     private static TimeSpan Clamp(TimeSpan share, TimeSpan most) =>
         new(Math.Clamp(share.Ticks, MinAnswers.Ticks, most.Ticks));
+
+    /// <summary>Lives with less than the full duration leave guard cases out, which makes a campaign unknown.</summary>
+    private static TimeSpan FitLives(TimeSpan share) =>
+        new(Math.Clamp(share.Ticks, TwinRequest.MinFullDuration.Ticks, MaxAnswers.Ticks));
 }

@@ -45,7 +45,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
                 Jobs = CampaignJobs.Fit(order.Jobs, order.Store, context.Output),
                 Earlier = context.Earlier,
                 JobsBeside = order.JobsBeside,
-                Reserve = done => share < 1 ? TimeSpan.Zero : SortingTime.Reserve(order, done),
+                Reserve = done => share < 1 ? TimeSpan.Zero : SortingTime.Reserve(order, done, context.HasFailed),
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
             }.RunAsync(planned, budget.FindLeft(share), context.Stop);

@@ -24,9 +24,10 @@ internal static class SortingTime
         budget * OvertimeShare > MinOvertime ? budget * OvertimeShare : MinOvertime;
 
     /// <summary>Returns the part of the budget that the causes found so far take from the runs.</summary>
-    public static TimeSpan Reserve(CampaignOrder order, IEnumerable<CampaignOutcome> runs)
+    /// <param name="hasFailed">Whether the night has failed already. No plan is repeated then.</param>
+    public static TimeSpan Reserve(CampaignOrder order, IEnumerable<CampaignOutcome> runs, bool hasFailed)
     {
-        if (order.LastGood is not { } lastGood || lastGood.Node.Node == order.Subjects[0].Node.Node)
+        if (hasFailed || order.LastGood is not { } lastGood || lastGood.Node.Node == order.Subjects[0].Node.Node)
             return TimeSpan.Zero;
         var seconds = ListQuestions(runs).Select(one => one.Run.Entry).Distinct().Sum(run => run.Seconds);
         return TimeSpan.FromSeconds(

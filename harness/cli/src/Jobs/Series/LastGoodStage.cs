@@ -43,7 +43,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
         await context.Output.WriteLineAsync(
             $"\nlooking for {TextLayout.Count(open.Count, "new cause")} on {PrintableText.Of(_result.Build)}");
         var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
-        var budget = lastGood.Budget + SortingTime.Reserve(order, context.Runs.Outcomes);
+        var budget = lastGood.Budget + SortingTime.Reserve(order, context.Runs.Outcomes, context.HasFailed);
         var began = TimeProvider.System.GetTimestamp();
         var isSame = await IsSameBuildAsync(context.Stop);
         foreach (var (run, cause) in open.TakeWhile(_ => FindLeft() > TimeSpan.Zero))
