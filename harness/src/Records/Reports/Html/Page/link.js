@@ -16,7 +16,8 @@ const Hidden = { node: "nodeNames", func: "functionNames" }, Outcomes = ["", "ok
 let entered = null, timer = null;
 
 export function followLinks() {
-  addEventListener("hashchange", read);
+  // hashchange comes a task later, when a pending write may have replaced the new address.
+  addEventListener("popstate", read);
   read();
   watch(() => {
     clearTimeout(timer);
