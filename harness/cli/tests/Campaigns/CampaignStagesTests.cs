@@ -210,7 +210,7 @@ internal sealed class CampaignStagesTests
             .And.Contain("time: lives 5 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
 
     [TestCase("pull-request --against /bin/false", "time: answers 7 min,")]
-    [TestCase("nightly --generator classic --budget 10m", "time: lives 1 min,")]
+    [TestCase("nightly --generator classic --budget 10m", "time: lives 5 min,")]
     [TestCase("nightly --generator classic --budget 1h", "time: lives 6 min,")]
     public async Task The_announced_time_includes_guard_cases_that_overrun(string words, string time) =>
         Assert.That(await PlanAsync(words.Split(' ')), Does.Contain(time));
