@@ -12,6 +12,9 @@ internal static class CampaignKinds
 
     private static readonly TimeSpan MinAnswers = TimeSpan.FromSeconds(25), MaxAnswers = TimeSpan.FromMinutes(10);
 
+    /// <summary>Shorter lives leave guard cases out, which makes a campaign unknown.</summary>
+    private static readonly TimeSpan MinLives = TwinRequest.MinFullDuration;
+
     public static ImmutableArray<CampaignKind> All { get; } =
     [
         new(CampaignCatalogue.PullRequest)
@@ -26,7 +29,7 @@ internal static class CampaignKinds
             AnswersBase = order => order.Against,
             Answers = (order, usual) => usual.Base is null ? null : usual with
             {
-                Duration = Clamp(order.Budget * (order.IsSeparate ? 1 : 0.3), TwinRequest.MinFullDuration),
+                Duration = Clamp(order.Budget * (order.IsSeparate ? 1 : 0.3), MinAnswers, TwinRequest.MinFullDuration),
                 EndsWhenSent = true,
                 EndsAtMinimum = !order.IsSeparate && usual.Touched.Count == 0,
             },
@@ -48,13 +51,13 @@ internal static class CampaignKinds
             Answers = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
             {
                 Seed = usual.Base is null ? order.AllRuns.Max(run => run.Plan.Seed) : usual.Seed,
-                Duration = usual.Base is null ? Clamp(order.Budget / 10, MaxAnswers) : FitLives(order.Budget / 10),
+                Duration = Clamp(order.Budget / 10, usual.Base is null ? MinAnswers : MinLives, MaxAnswers),
                 SendsAll = true,
             },
             Lives = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
             {
                 Seed = order.AllRuns.Max(run => run.Plan.Seed),
-                Duration = FitLives(order.Budget / 10),
+                Duration = Clamp(order.Budget / 10, MinLives, MaxAnswers),
                 SendsAll = true,
             },
             Cost = (order, usual) => order.Budget.TotalMinutes < 20 ? null : usual,
@@ -82,10 +85,6 @@ internal static class CampaignKinds
     /// <param name="name">A built-in name, or the path of a campaign file.</param>
     public static CampaignKind Find(string name) => All.FirstOrDefault(kind => kind.Name == name) ?? new(name);
 
-    private static TimeSpan Clamp(TimeSpan share, TimeSpan most) =>
-        new(Math.Clamp(share.Ticks, MinAnswers.Ticks, most.Ticks));
-
-    /// <summary>Lives with less than the full duration leave guard cases out, which makes a campaign unknown.</summary>
-    private static TimeSpan FitLives(TimeSpan share) =>
-        new(Math.Clamp(share.Ticks, TwinRequest.MinFullDuration.Ticks, MaxAnswers.Ticks));
+    private static TimeSpan Clamp(TimeSpan share, TimeSpan least, TimeSpan most) =>
+        new(Math.Clamp(share.Ticks, least.Ticks, most.Ticks));
 }
