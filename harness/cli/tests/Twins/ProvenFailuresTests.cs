@@ -43,7 +43,8 @@ internal sealed class ProvenFailuresTests : IDisposable
 
         var stored = TwinReport.Read(_folder.Path)!;
         Assert.That($"{_output}", Does.Match("(?s)^FAILED lives: it stops.*1. write.*replay: .*twins-repro-"));
-        Assert.That((stored.Verdict, stored.Doubts.Single()), Is.EqualTo((Verdict.Invalid, "it was interrupted")));
+        Assert.That(stored.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(stored.Doubts.Single(), Is.EqualTo("its lives were interrupted"));
     }
 
     [Test]

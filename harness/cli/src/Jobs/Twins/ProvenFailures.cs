@@ -16,7 +16,7 @@ internal sealed class ProvenFailures(TwinRequest request, string folder, TextWri
     private readonly List<TwinDifference> _failures = [];
 
     /// <summary>The report of the comparison if it ends now. It is unknown unless a failure is proven.</summary>
-    public TwinReport Report { get; private set; } = request.BeginReport() with { Doubts = ["it was interrupted"] };
+    public TwinReport Report { get; private set; } = request.ReportInterruption();
 
     /// <summary>Adds a failure, or replaces an earlier description of it.</summary>
     public void Add(TwinDifference failure)

@@ -139,4 +139,10 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
             AllowsChanges = !NeedsSameAnswers,
             AllowsSharedExits = AllowsSharedExits,
         };
+
+    /// <summary>Returns the report that stands until the comparison ends. A nightly has one of each scope.</summary>
+    public TwinReport ReportInterruption() => BeginReport() with
+    {
+        Doubts = [Scope == ComparisonScope.Lives ? "its lives were interrupted" : "it was interrupted"],
+    };
 }

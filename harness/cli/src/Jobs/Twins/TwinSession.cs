@@ -34,7 +34,7 @@ internal sealed class TwinSession(
 
         // An earlier comparison's report must not be approved in place of an interrupted one.
         LifeLog.Clear(folder);
-        (report with { Doubts = ["it was interrupted"] }).Write(folder);
+        request.ReportInterruption().Write(folder);
         foreach (var (name, text) in request.Inputs)
             await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
         TableReader.AddExtendedSections(request.Tables);
