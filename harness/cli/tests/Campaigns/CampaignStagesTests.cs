@@ -161,9 +161,10 @@ internal sealed class CampaignStagesTests
     [TestCase("gate --jobs 3", false)]
     public async Task Runs_start_beside_answers_only_if_those_cover_no_less_for_it(string words, bool isBeside)
     {
+        const string beside = "runs ([0-9.]+ min more|at the same time),";
         var plan = await PlanAsync([.. words.Split(' '), "--against", "/bin/false"]);
 
-        Assert.That(plan.Contains(" min more", StringComparison.Ordinal), Is.EqualTo(isBeside), plan);
+        Assert.That(plan, isBeside ? Does.Match(beside) : Does.Not.Match(beside));
     }
 
     [Test]
@@ -177,11 +178,14 @@ internal sealed class CampaignStagesTests
         Assert.That(Expect(order), Is.EqualTo([200, 200]));
 
         File.WriteAllText(folder.At("answers"), "");
-        Assert.That(Expect(order), Is.EqualTo([130, 235]).Within(0.01));
+        Assert.That(Expect(order), Is.EqualTo([150, 225]).Within(0.01));
 
-        new StageTimes(order, stages, folder.Path).Keep([Took("answers", 110), Took("runs", 245)]);
+        new StageTimes(order, stages, folder.Path).Keep([Took("answers", 90), Took("runs", 255)]);
         Assert.That(Expect(order), Is.EqualTo([120, 240]).Within(0.01));
-        Assert.That(Expect(order with { Jobs = 1 }), Is.EqualTo([39, 60]).Within(0.01));
+        Assert.That(Expect(order with { Jobs = 1 }), Is.EqualTo([45, 60]).Within(0.01));
+
+        new StageTimes(order with { Jobs = 3 }, stages, folder.Path).Keep([Took("answers", 300), Took("runs", 0)]);
+        Assert.That(Expect(order with { Jobs = 3 }), Is.EqualTo([300, 0]).Within(0.01));
 
         IEnumerable<double> Expect(CampaignOrder next) =>
             new StageTimes(next, stages, folder.Path).Expect([]).Select(stage => stage.Time.TotalSeconds);

@@ -16,7 +16,7 @@ internal static class CampaignPreview
         var minutes = (total < 10 ? Math.Ceiling(2 * total) / 2 : Math.Ceiling(total))
             .ToString(CultureInfo.InvariantCulture);
         var parts = stages.Select(stage => stage.Time == TimeSpan.Zero
-            ? $"{stage.Name} only if needed"
+            ? $"{stage.Name} {(stage.IsBeside ? "at the same time" : "only if needed")}"
             : string.Create(CultureInfo.InvariantCulture,
                 $"{stage.Name} {stage.Time.TotalMinutes:0.#} min{(stage.IsBeside ? " more" : "")}"));
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignStage> stages, string? baseFolder = null)
 {
     /// <summary>The part of a comparison's time that is left if the base's answers are stored.</summary>
-    private const double StoredShare = 0.65;
+    private const double StoredShare = 0.75;
 
     private const int MaxSamples = 5;
 
@@ -64,9 +64,9 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
                 one.Seconds[at] * (!one.IsStored && _shortened.Contains(stage) ? StoredShare : 1));
             var isBeside = at > 0 && order.JobsBeside > 0 && stage.MayStartBeside(stages[at - 1]);
 
-            // The longest runs are left for the end, and runs that fill a budget gain nothing.
+            // Runs that fill a budget gain nothing.
             if (isBeside && (samples.Count > 0 || !order.AddsRuns))
-                seconds = Math.Max(seconds - (Pace * times[^1].Time.TotalSeconds), seconds / order.Jobs);
+                seconds = Math.Max(seconds - (Pace * times[^1].Time.TotalSeconds), 0);
             times.Add(new(stage.Name, TimeSpan.FromSeconds(seconds), isBeside));
         }
 
