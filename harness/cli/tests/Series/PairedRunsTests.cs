@@ -86,7 +86,7 @@ internal sealed class PairedRunsTests
     [TestCase(true, "", CauseStatus.New, 4)]
     [TestCase(true, "U-2", CauseStatus.New, 4)]
     [TestCase(true, "U-1", CauseStatus.Shared, 1)]
-    [TestCase(false, "", CauseStatus.Accepted, 1)]
+    [TestCase(false, "", CauseStatus.Accepted, 2)]
     public void A_known_issue_is_blamed_if_it_keeps_showing_and_the_base_lacks_it(
         bool returns, string issueOfBase, CauseStatus status, int baseRuns)
     {
@@ -96,6 +96,17 @@ internal sealed class PairedRunsTests
 
         static RunSample With(string issue) =>
             Clean with { Symptoms = issue.Length == 0 ? [] : [Stale with { IsAccepted = true, Known = issue }] };
+    }
+
+    [Test]
+    public void A_known_race_that_the_first_run_of_the_base_missed_is_settled_by_its_second()
+    {
+        var raced = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-1" }] };
+
+        var cause = Compare(_ => raced, run => run == 0 ? Clean : raced).Causes.Single();
+
+        Assert.That((cause.Status, cause.Base.Runs), Is.EqualTo((CauseStatus.Shared, 2)));
+        Assert.That(cause.Candidate.Runs, Is.LessThan(2));
     }
 
     [TestCase(true, ExpectedResult = CauseStatus.New)]

@@ -80,9 +80,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     public bool IsTurnOfBase => LacksRepeats
         ? _base.Count < _candidate.Count
-        : Open.Any() && _base.Count < Math.Max(
-            Open.All(question => question.Seen.IsAccepted) ? 1 : FirstBaseRuns,
-            Pairs * (Open.All(IsRare) ? SearchFactor : 1));
+        : Open.Any() && _base.Count < Math.Max(FirstBaseRuns, Pairs * (Open.All(IsRare) ? SearchFactor : 1));
 
     public bool IsWorse => _questions.Exists(question => question.Answer.Verdict == Verdict.Invalid);
 
