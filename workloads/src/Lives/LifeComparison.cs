@@ -60,9 +60,6 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// <summary>The lanes for the guard cases of voters, which mostly wait. They include the usual lanes.</summary>
     public IReadOnlyList<LifeLane> WindowLanes { get => field ?? lanes; init; }
 
-    /// <summary>The end of other work beside the lives. The windows wait for it, because they need all cores.</summary>
-    public Task Beside { get; init; } = Task.CompletedTask;
-
     /// <summary>Where the trials and the files of findings are stored; null for nowhere.</summary>
     public LifeLog? Log { get; init; }
 
@@ -141,7 +138,6 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
     /// </summary>
     private async Task RunWindowsAsync(List<GuardCase> windows, CancellationToken stop)
     {
-        await Beside.WaitAsync(stop);
         var phases = windows.Select(one => one.Phase).DistinctBy(phase => $"{phase}");
         var (done, disturbed) = (new ConcurrentQueue<List<LifeTrial>>(), new ConcurrentQueue<(Life, GuardCase?)>());
         var all = windows.Select(one => (one.Life, (GuardCase?)one))

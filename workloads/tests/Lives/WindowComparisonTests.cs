@@ -106,27 +106,7 @@ internal sealed class WindowComparisonTests
         Assert.That(steps, Does.Contain("the next KEK as well").And.Contain("rewrap").And.Not.Contain("cutover"));
     }
 
-    [Test]
-    public async Task The_windows_wait_for_the_work_beside_the_lives()
-    {
-        var (requests, lives) = (new TaskCompletionSource(), new List<Life>());
-
-        var running = RunAsync([Windows[0]], Correct, Record, requests.Task);
-        await Task.WhenAny(running, Task.Delay(TimeSpan.FromSeconds(1)));
-        var before = lives.Count;
-        requests.SetResult();
-
-        Assert.That((await running).Verdict, Is.EqualTo(Verdict.Valid));
-        Assert.That(lives.IndexOf(Windows[0].Life), Is.GreaterThanOrEqualTo(before));
-
-        LifeOutcome Record(Life life, int earlier, LifeOutcome outcome)
-        {
-            lives.Add(life);
-            return outcome;
-        }
-    }
-
-    private static async Task<TwinReport> RunAsync(List<GuardCase> windows, Build old, Build now, Task? beside = null)
+    private static async Task<TwinReport> RunAsync(List<GuardCase> windows, Build old, Build now)
     {
         await using var lane = new LifeLane(new FakeRunner(old), new FakeRunner(now));
         var comparison = new LifeComparison([lane], new([], []), new FakeTimeProvider())
@@ -134,7 +114,6 @@ internal sealed class WindowComparisonTests
             Budget = TimeSpan.Zero,
             MayOverrun = true,
             Guards = windows,
-            Beside = beside ?? Task.CompletedTask,
         };
         return await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
     }

@@ -140,6 +140,26 @@ internal sealed class CampaignStagesTests
         }
     }
 
+    [TestCase(true)]
+    [TestCase(false)]
+    public async Task The_peak_of_the_answers_ends_when_they_say_so_or_else_with_them(bool saysSo)
+    {
+        using var folder = new TestFolder();
+        var seen = new TaskCompletionSource<bool>();
+
+        await RunAsync(
+            CreateOrder("pull-request") with { Jobs = 3 },
+            folder,
+            new Scripted("answers", context => saysSo && context.Peak.TrySetResult() ? seen.Task : Task.CompletedTask),
+            new Scripted("runs", async context =>
+            {
+                await context.EarlierPeak;
+                seen.SetResult(context.Earlier.IsCompleted);
+            }));
+
+        Assert.That(await seen.Task, Is.Not.EqualTo(saysSo));
+    }
+
     [Test]
     public async Task With_fail_fast_a_failure_ends_the_stage_beside_it()
     {

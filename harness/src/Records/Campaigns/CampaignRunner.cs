@@ -30,10 +30,15 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
     public int Jobs { get; init; } = 1;
 
     /// <summary>
-    /// The end of other work on this machine. Until then the budget does not count, no run is repeated, and the
-    /// shortest runs go first, <see cref="JobsBeside"/> at a time. They add the least load, and fail the soonest.
+    /// The end of other work on this machine. Until then the budget does not count, and no run is repeated.
     /// </summary>
     internal Task Earlier { get; init; } = Task.CompletedTask;
+
+    /// <summary>
+    /// The end of that work's busy part. Until then the shortest runs go first, <see cref="JobsBeside"/> at a time.
+    /// They add the least load, and fail the soonest.
+    /// </summary>
+    internal Task EarlierPeak { get => field ?? Earlier; init; }
 
     internal int JobsBeside { get; init; }
 
@@ -73,10 +78,11 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
                 if (isBeside)
                     (began, isBeside) = (time.GetTimestamp(), !Earlier.IsCompleted);
                 var left = isLimited ? budget - time.GetElapsedTime(began) - Reserve(outcomes) : TimeSpan.MaxValue;
-                var hasRoom = running.Count < (isBeside ? Math.Min(Jobs - 1, JobsBeside) : Jobs)
+                var isPeak = isBeside && !EarlierPeak.IsCompleted;
+                var hasRoom = running.Count < (isPeak ? Math.Min(Jobs - 1, JobsBeside) : Jobs)
                     && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
                 var run = !hasRoom ? null
-                    : isBeside ? FindShortest(campaign.Runs.Where(one => !begun.Contains(one.Id)), left)
+                    : isBeside ? NextBeside(campaign.Runs.Where(one => !begun.Contains(one.Id)), left, isPeak)
                     : Next(campaign, outcomes, [.. running.Values], left, grace);
                 if (run is not null)
                 {
@@ -88,7 +94,7 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
 
                 if (running.Count == 0 && !isBeside)
                     return new CampaignResult(WithoutSpareRuns(campaign, begun), [.. outcomes]);
-                var next = await Task.WhenAny(isBeside ? running.Keys.Append(Earlier) : running.Keys);
+                var next = await Task.WhenAny(isBeside ? running.Keys.Append(isPeak ? EarlierPeak : Earlier) : running.Keys);
                 if (next is Task<CampaignOutcome?> ended && running.Remove(ended) && await ended is { } outcome)
                     Record(ApplyCampaignPolicy(campaign, outcome), outcomes);
             }
@@ -123,8 +129,9 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
         observer.Ended(outcome);
     }
 
-    private CampaignRun? FindShortest(IEnumerable<CampaignRun> runs, TimeSpan left) =>
-        runs.Where(run => _times.Expect(run.Plan) <= left).MinBy(run => _times.Expect(run.Plan));
+    private CampaignRun? NextBeside(IEnumerable<CampaignRun> runs, TimeSpan left, bool isPeak) => runs
+        .Where(run => _times.Expect(run.Plan) <= left)
+        .MinBy(run => isPeak ? _times.Expect(run.Plan) : -_times.Expect(run.Plan));
 
     /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
     private CampaignRun? Next(

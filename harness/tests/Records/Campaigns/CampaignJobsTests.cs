@@ -70,6 +70,22 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
     }
 
     [Test]
+    public async Task After_the_peak_of_other_work_the_free_job_takes_the_longest_run_and_repeats_still_wait()
+    {
+        var (other, peak) = (new TaskCompletionSource(), new TaskCompletionSource());
+        var running = RunAsync(other.Task, peak.Task, CancellationToken.None);
+
+        peak.SetResult();
+        await EndAsync(("a", Verdict.Valid), ("b", Verdict.Valid), ("c", Verdict.Unknown));
+        await VerdictsOf("c").Writer.WriteAsync(Verdict.Valid);
+        _events.Add("alone");
+        other.SetResult();
+
+        await running;
+        Assert.That(_events, Is.EqualTo(["+c", "+a", "-a", "+b", "-b", "-c", "alone", "+c", "-c"]));
+    }
+
+    [Test]
     public async Task A_stop_abandons_every_running_run_and_keeps_the_finished_ones()
     {
         using var stop = new CancellationTokenSource();
@@ -103,7 +119,9 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
 
     private Task<CampaignResult> RunAsync(CancellationToken stop) => RunAsync(Task.CompletedTask, stop);
 
-    private async Task<CampaignResult> RunAsync(Task earlier, CancellationToken stop)
+    private Task<CampaignResult> RunAsync(Task earlier, CancellationToken stop) => RunAsync(earlier, earlier, stop);
+
+    private async Task<CampaignResult> RunAsync(Task earlier, Task peak, CancellationToken stop)
     {
         var campaign = new Campaign(
             "gate",
@@ -115,6 +133,7 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
             Jobs = 2,
             JobsBeside = 1,
             Earlier = earlier,
+            EarlierPeak = peak,
         };
         return await runner.RunAsync(campaign, Timeout.InfiniteTimeSpan, stop);
     }

@@ -96,6 +96,9 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 Proven = Record,
                 Warnings = context.Output,
                 Progress = line => context.Activity = line,
+
+                // Requests that fill a fixed time would cover less beside more runs.
+                LivesEnded = request.EndsAtMinimum ? context.Peak.SetResult : null,
             };
             return await TwinSession.RunAsync(asked, folder, context.Details, context.Stop);
         }

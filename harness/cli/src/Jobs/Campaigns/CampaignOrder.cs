@@ -40,11 +40,8 @@ internal sealed record CampaignOrder
 
     public int Jobs { get; init; } = 1;
 
-    /// <summary>
-    /// The runs at a time beside a pull request's comparison of answers, which leaves about half of the cores idle.
-    /// So many usually end before the windows of the lives, which need all cores.
-    /// </summary>
-    public int JobsBeside => Kind.IsAboutChange ? 2 * Jobs / 3 : 0;
+    /// <summary>The runs at a time beside a pull request's lives. More would only slow both down.</summary>
+    public int JobsBeside => Kind.IsAboutChange ? Jobs / 2 : 0;
 
     /// <summary>Whether the campaign goes on adding runs while it has time.</summary>
     public bool AddsRuns => Campaign.FillsBudget || Kind.SweepsAllPoints || Change is not null;

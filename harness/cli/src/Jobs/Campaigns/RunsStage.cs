@@ -44,6 +44,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
                 SharesBudget = true,
                 Jobs = CampaignJobs.Fit(order.Jobs, order.Store, context.Output),
                 Earlier = context.Earlier,
+                EarlierPeak = context.EarlierPeak,
                 JobsBeside = order.JobsBeside,
                 Reserve = done => share < 1 ? TimeSpan.Zero : SortingTime.Reserve(order, done, context.HasFailed),
                 Retries = () => !context.SkipsRepeats,

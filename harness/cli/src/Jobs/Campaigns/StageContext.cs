@@ -45,6 +45,12 @@ internal sealed class StageContext(StageRunner campaign, StageProgress progress)
     /// <summary>The end of the stage that this one has started beside.</summary>
     public Task Earlier { get; init; } = Task.CompletedTask;
 
+    /// <summary>The end of that stage's <see cref="Peak"/>.</summary>
+    public Task EarlierPeak { get; init; } = Task.CompletedTask;
+
+    /// <summary>Completed by a stage whose remaining work leaves the cores to the one beside it.</summary>
+    public TaskCompletionSource Peak { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <summary>The stage's last line of progress.</summary>
     public string? Activity { get; set; }
 

@@ -41,6 +41,7 @@ internal sealed class StageRunner(CampaignOrder order, CampaignFolder folder, Te
     public async Task<List<StageTime>> RunAsync(IReadOnlyList<ICampaignStage> stages, IReadOnlyList<StageTime> expected)
     {
         var (clock, started) = (Stopwatch.StartNew(), new List<Task<Ending>>());
+        var peak = Task.CompletedTask;
         foreach (var (at, stage) in stages.Index())
         {
             var isBeside = expected[at].IsBeside;
@@ -49,7 +50,9 @@ internal sealed class StageRunner(CampaignOrder order, CampaignFolder folder, Te
             var context = new StageContext(this, new(expected, at))
             {
                 Earlier = isBeside ? started[^1] : Task.CompletedTask,
+                EarlierPeak = isBeside ? Task.WhenAny(peak, started[^1]) : Task.CompletedTask,
             };
+            peak = context.Peak.Task;
             var limit = isBeside && stage.Limit != Timeout.InfiniteTimeSpan
                 ? stage.Limit + stages[at - 1].Limit
                 : stage.Limit;

@@ -47,10 +47,8 @@ internal static class LifeSession
     public static bool LeavesRoom(TwinRequest request) =>
         request.HasMinimum && request.Node.Driver != RunSubject.DockerDriver;
 
-    /// <param name="beside">See <see cref="LifeComparison.Beside"/>.</param>
     public static async Task<TwinReport> RunAsync(
-        TwinRequest request, string folder, StoredAnswers? stored, Action<string> print, Task beside,
-        CancellationToken stop)
+        TwinRequest request, string folder, StoredAnswers? stored, Action<string> print, CancellationToken stop)
     {
         var empty = request.BeginReport();
         if (request.Settings.Unencrypted)
@@ -71,7 +69,6 @@ internal static class LifeSession
         var comparison = new LifeComparison(lanes[..count], bugs, TimeProvider.System)
         {
             WindowLanes = lanes,
-            Beside = beside,
             Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,

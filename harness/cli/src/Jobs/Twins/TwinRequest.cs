@@ -110,6 +110,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Receives each line of progress.</summary>
     public Action<string>? Progress { get; init; }
 
+    /// <summary>Is called when the lives have ended, and the remaining requests follow.</summary>
+    public Action? LivesEnded { get; init; }
+
     public bool AllowsSharedExits { get; init; }
 
     public ApprovedChanges? Approved { get; init; }

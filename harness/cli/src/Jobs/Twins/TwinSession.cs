@@ -20,10 +20,6 @@ internal sealed class TwinSession(
 
     private readonly AddedRows _added = new(request.Added);
     private readonly Lock _printing = new();
-    private readonly TaskCompletionSource _requestsEnded = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>Whether data requests run beside the lives. Those that fill a fixed time would cover less.</summary>
-    private bool SendsBesideLives => LifeSession.LeavesRoom(request) && request.EndsAtMinimum;
 
     public static async Task<TwinReport> RunAsync(
         TwinRequest request, string folder, TextWriter output, CancellationToken stop)
@@ -99,7 +95,7 @@ internal sealed class TwinSession(
     /// <summary>
     /// Starts with the lives, which find the most for their time. The core sections, which take seconds, and then the
     /// admin calls run beside them, since admin clusters mostly wait for starts and elections. The other data requests
-    /// follow the admin calls or the lives.
+    /// come last.
     /// </summary>
     private async Task<TwinReport> CompareAnswersAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
     {
@@ -161,16 +157,13 @@ internal sealed class TwinSession(
         if (isBeside)
             admin = CompareAdminAsync(empty, stored, request.LivesDuration + request.Duration, stop);
         var lives = startLives.Value;
-        var earlier = SendsBesideLives ? admin : lives;
-        await ((Task)earlier).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)lives).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        request.LivesEnded?.Invoke();
         if (!isBeside && lives.IsCompletedSuccessfully)
             admin = CompareAdminAsync(empty, stored, request.Duration, stop);
-        var rest = earlier.IsCompletedSuccessfully ? sendRest() : earlier;
-        await ((Task)rest).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _requestsEnded.SetResult();
 
-        // Even after a failure, the other parts must remove their clusters.
-        var parts = await Task.WhenAll(rest, admin, lives);
+        // Even after a failure, the admin comparison must remove its clusters.
+        var parts = await Task.WhenAll(lives.IsCompletedSuccessfully ? sendRest() : lives, admin, lives);
         return parts.Aggregate((all, part) => all.Merge(part)).Merge(empty with
         {
             NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
@@ -187,18 +180,14 @@ internal sealed class TwinSession(
         await opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (opening.Exception?.InnerException is not ClusterException failure || request.LivesDuration == TimeSpan.Zero)
             return null;
-        _requestsEnded.SetResult();
         var lives = await startLives.Value;
         return lives.Differences.Any(lives.Fails)
             ? lives with { Doubts = lives.Doubts.Add(ErrorLine.Of(failure.Message)) }
             : null;
     }
 
-    private async Task<TwinReport> RunLivesAsync(StoredAnswers? stored, CancellationToken stop)
-    {
-        var beside = SendsBesideLives ? _requestsEnded.Task : Task.CompletedTask;
-        return Announce(await LifeSession.RunAsync(request, folder, stored, Print, beside, stop));
-    }
+    private async Task<TwinReport> RunLivesAsync(StoredAnswers? stored, CancellationToken stop) =>
+        Announce(await LifeSession.RunAsync(request, folder, stored, Print, stop));
 
     /// <summary>Passes on the failures of a part that has ended, of which some are only proven by its end.</summary>
     private TwinReport Announce(TwinReport part)
