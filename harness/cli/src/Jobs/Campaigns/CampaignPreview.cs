@@ -15,10 +15,13 @@ internal static class CampaignPreview
         var total = stages.Sum(stage => stage.Time.TotalMinutes);
         var minutes = (total < 10 ? Math.Ceiling(2 * total) / 2 : Math.Ceiling(total))
             .ToString(CultureInfo.InvariantCulture);
-        var parts = stages.Select(stage => stage.Time == TimeSpan.Zero
-            ? $"{stage.Name} {(stage.IsBeside ? "at the same time" : "only if needed")}"
-            : string.Create(CultureInfo.InvariantCulture,
-                $"{stage.Name} {stage.Time.TotalMinutes:0.#} min{(stage.IsBeside ? " more" : "")}"));
+        var parts = stages.Select(stage => stage switch
+        {
+            { IsBeside: true, Time.TotalMinutes: < 0.1 } => $"{stage.Name} at the same time",
+            { Time.Ticks: 0 } => $"{stage.Name} only if needed",
+            _ => string.Create(CultureInfo.InvariantCulture,
+                $"{stage.Name} {stage.Time.TotalMinutes:0.#} min{(stage.IsBeside ? " more" : "")}"),
+        });
         var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan
             ? ""
