@@ -94,7 +94,8 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
 
                 if (running.Count == 0 && !isBeside)
                     return new CampaignResult(WithoutSpareRuns(campaign, begun), [.. outcomes]);
-                var next = await Task.WhenAny(isBeside ? running.Keys.Append(isPeak ? EarlierPeak : Earlier) : running.Keys);
+                var awaited = isPeak ? EarlierPeak : Earlier;
+                var next = await Task.WhenAny(isBeside ? running.Keys.Append(awaited) : running.Keys);
                 if (next is Task<CampaignOutcome?> ended && running.Remove(ended) && await ended is { } outcome)
                     Record(ApplyCampaignPolicy(campaign, outcome), outcomes);
             }
