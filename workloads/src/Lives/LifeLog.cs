@@ -210,17 +210,24 @@ internal sealed class LifeLog : IDisposable
 
     private sealed record Side(LifeSide Seen, bool HasCrashed, Exit[] Exits, string[] Evidence)
     {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsStarved { get; init; }
+
         public static Side Of(LifeOutcome outcome) => new(
             outcome.ToSide(),
             outcome.HasCrashed,
             [.. outcome.Errors.Select(error => new Exit(error.ShortText, error.Signature, error.IsCrash))],
-            [.. outcome.Evidence.Lines]);
+            [.. outcome.Evidence.Lines])
+        {
+            IsStarved = outcome.IsStarved,
+        };
 
         public LifeOutcome Load()
         {
             var outcome = new LifeOutcome
             {
                 HasCrashed = HasCrashed,
+                IsStarved = IsStarved,
                 Nodes = Seen.Nodes,
                 Errors = [.. Exits.Select(exit => new NodeError(exit.Text, exit.Signature) { IsCrash = exit.IsCrash })],
             };

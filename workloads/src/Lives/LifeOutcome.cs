@@ -36,6 +36,9 @@ internal sealed class LifeOutcome
     /// <summary>Whether the runtime ended the node, as for a panic, or a signal did.</summary>
     public bool HasCrashed { get; set; }
 
+    /// <summary>Whether the machine was behind during this build's trial, so that its silence proves nothing.</summary>
+    public bool IsStarved { get; set; }
+
     public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
 
     public bool IsUnsupported => this[Answer].Contains(Unimplemented);
