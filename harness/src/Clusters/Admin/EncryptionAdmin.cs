@@ -17,12 +17,12 @@ internal sealed class EncryptionAdmin(GrpcClient client)
     }
 
     /// <summary>Gets the node's encryption capabilities. Works on any node.</summary>
-    public async Task<CapabilityReport> GetCapabilityAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        Upgrade(await CallAsync("GetCapability", new Empty(), CapabilityReport.Parser, limit, cancellationToken));
+    public Task<CapabilityReport> GetCapabilityAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        CallAsync("GetCapability", new Empty(), CapabilityReport.Parser, limit, cancellationToken);
 
     /// <summary>Gets the node's sidecar state. Only the leader includes the writer registry.</summary>
-    public async Task<SidecarStateReport> GetSidecarStateAsync(TimeSpan limit, CancellationToken cancellationToken) =>
-        Upgrade(await CallAsync("GetSidecarState", new Empty(), SidecarStateReport.Parser, limit, cancellationToken));
+    public Task<SidecarStateReport> GetSidecarStateAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        CallAsync("GetSidecarState", new Empty(), SidecarStateReport.Parser, limit, cancellationToken);
 
     /// <summary>Installs the first storage and raft key and registers every member as a writer under both.</summary>
     public Task<BootstrapEncryptionResponse> BootstrapAsync(
@@ -87,32 +87,6 @@ internal sealed class EncryptionAdmin(GrpcClient client)
             ResyncSidecarResponse.Parser,
             limit,
             cancellationToken);
-
-    /// <summary>
-    /// Converts a report from an older reference node, which sends its extensions under field numbers that upstream now
-    /// uses.
-    /// </summary>
-    private static CapabilityReport Upgrade(CapabilityReport report)
-    {
-        if (report.StorageEnvelopeV2Capable)
-            return report;
-        var legacy = LegacyCapabilityFields.Parser.ParseFrom(report.ToByteString());
-        report.LocalEpochsById.MergeFrom(legacy.LocalEpochsById);
-        report.NextKekId = report.NextKekId.IsEmpty ? legacy.NextKekId : report.NextKekId;
-        return report;
-    }
-
-    private static SidecarStateReport Upgrade(SidecarStateReport report)
-    {
-        if (report.PurposesById.Count > 0)
-            return report;
-        var legacy = LegacySidecarStateFields.Parser.ParseFrom(report.ToByteString());
-        if (!legacy.PurposesById.ContainsKey(report.ActiveStorageId))
-            return report;
-        report.PurposesById.Add(legacy.PurposesById);
-        report.StorageEnvelopeCutoverIndex = legacy.StorageEnvelopeCutoverIndex;
-        return report;
-    }
 
     private Task<TResponse> CallAsync<TResponse>(
         string method, IMessage request, MessageParser<TResponse> parser, TimeSpan limit, CancellationToken cancellationToken)

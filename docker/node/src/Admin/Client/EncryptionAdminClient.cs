@@ -10,12 +10,11 @@ public sealed class EncryptionAdminClient(RpcClient rpc, string address, TimeSpa
 {
     private static readonly Empty Nothing = new();
 
-    public async Task<CapabilityReport> GetCapabilityAsync(CancellationToken cancellationToken) => LegacyFields.Upgrade(
-        await CallAsync((admin, options) => admin.GetCapabilityAsync(Nothing, options), cancellationToken));
+    public Task<CapabilityReport> GetCapabilityAsync(CancellationToken cancellationToken) =>
+        CallAsync((admin, options) => admin.GetCapabilityAsync(Nothing, options), cancellationToken);
 
-    public async Task<SidecarStateReport> GetSidecarStateAsync(CancellationToken cancellationToken) =>
-        LegacyFields.Upgrade(
-            await CallAsync((admin, options) => admin.GetSidecarStateAsync(Nothing, options), cancellationToken));
+    public Task<SidecarStateReport> GetSidecarStateAsync(CancellationToken cancellationToken) =>
+        CallAsync((admin, options) => admin.GetSidecarStateAsync(Nothing, options), cancellationToken);
 
     public Task<BootstrapEncryptionResponse> BootstrapAsync(BootstrapEncryptionRequest request, CancellationToken cancellationToken) =>
         CallAsync((admin, options) => admin.BootstrapEncryptionAsync(request, options), cancellationToken);

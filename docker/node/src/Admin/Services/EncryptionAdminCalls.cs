@@ -1,4 +1,3 @@
-using Elastickv.Node.Admin.Client;
 using Elastickv.Proto;
 using Grpc.Core;
 
@@ -7,11 +6,11 @@ namespace Elastickv.Node.Admin.Services;
 /// <summary>The gRPC adapter of <see cref="EncryptionAdminService"/>.</summary>
 internal sealed class EncryptionAdminCalls(EncryptionAdminService service) : EncryptionAdmin.EncryptionAdminBase
 {
-    public override async Task<CapabilityReport> GetCapability(Empty request, ServerCallContext context) =>
-        LegacyFields.Append(await service.GetCapabilityAsync(request, context.CancellationToken));
+    public override Task<CapabilityReport> GetCapability(Empty request, ServerCallContext context) =>
+        service.GetCapabilityAsync(request, context.CancellationToken);
 
-    public override async Task<SidecarStateReport> GetSidecarState(Empty request, ServerCallContext context) =>
-        LegacyFields.Append(await service.GetSidecarStateAsync(request, context.CancellationToken));
+    public override Task<SidecarStateReport> GetSidecarState(Empty request, ServerCallContext context) =>
+        service.GetSidecarStateAsync(request, context.CancellationToken);
 
     public override Task<BootstrapEncryptionResponse> BootstrapEncryption(BootstrapEncryptionRequest request, ServerCallContext context) =>
         service.BootstrapEncryptionAsync(request, context.CancellationToken);
