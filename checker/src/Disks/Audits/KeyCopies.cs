@@ -33,7 +33,7 @@ internal static class KeyCopies
         if (wraps.Count == 0 || image.Files.IsEmpty)
             return [];
 
-        // A value of the last phase is allowed nowhere.
+        // Label the keys as canaries of the last phase, which no file may hold, so that every match counts.
         var scan = new CanaryScan(new RunRecord
         {
             History = new History([]),

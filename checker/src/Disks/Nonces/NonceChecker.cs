@@ -102,7 +102,7 @@ internal sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConc
                 store.Take(source, row, nonce.Value);
             }
 
-            // A snapshot that is all another node's may have been received and not needed.
+            // Ignore a snapshot that holds only other nodes' rows: it may be a download that was never installed.
             mixedRows += ownHere > 0 ? foreignHere : 0;
             (ownRows, foreignRows) = (ownRows + ownHere, foreignRows + foreignHere);
         });

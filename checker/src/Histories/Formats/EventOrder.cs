@@ -49,7 +49,7 @@ internal sealed class EventOrder
                 : [.. events.OrderBy(one => one.Index)];
         }
 
-        // A time that is missing reads as 0, which only the first event of a process can really have.
+        // Only a process's first event can be at time 0. A later 0 means that the time is missing.
         var processes = new HashSet<int>();
         if (events.Exists(one => !processes.Add(one.Process) && one.Time == 0))
         {

@@ -64,7 +64,7 @@ internal sealed class FeatureCalls(INode node, GrpcClient port, FeatureSet featu
             }
             catch (GrpcException running) when (running.Status == GrpcStatus.AlreadyExists)
             {
-                // The job of an earlier call goes on.
+                // A rewrite is already running, so wait for that one.
             }
 
             return await Repeat.UntilAsync(

@@ -37,7 +37,7 @@ internal sealed class DraftedList
 
     public void Add(StoredRun run, RunVerdict verdict, bool errorsAreBugs = false)
     {
-        // What listed bugs explain counts towards a draft's limit only if the draft has to be widened.
+        // Draft from the new causes only. Known bugs' findings raise an entry's limit only when it is widened.
         verdict = NewCauses.OfRun(verdict);
         foreach (var cause in verdict.Causes)
         {
