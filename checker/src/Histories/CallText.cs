@@ -31,6 +31,20 @@ internal static class CallText
 
     public static string Shorten(string text) => text.Length <= MaxValueCharacters ? text : $"{text.AsSpan(0, MaxValueCharacters)}…";
 
+    /// <summary>Shortens two texts to about <paramref name="length"/>, and keeps their first difference.</summary>
+    public static (string One, string Other) ShortenBoth(string one, string other, int length = MaxValueCharacters)
+    {
+        var (common, context) = (one.AsSpan().CommonPrefixLength(other), length / 4);
+        var skipped = common < length || one == other ? 0 : common - 2 * context;
+        return (Cut(one), Cut(other));
+
+        string Cut(string text)
+        {
+            text = skipped == 0 ? text : $"{text.AsSpan(0, context)}…{text.AsSpan(context + skipped)}";
+            return text.Length <= length ? text : $"{text.AsSpan(0, length)}…";
+        }
+    }
+
     private static string Quote(OperationValue value, bool inList)
     {
         if (value.Count >= 0)

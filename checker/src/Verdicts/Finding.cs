@@ -79,6 +79,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>The name of the incorrect state transition, if the stored rows reveal one.</summary>
     internal string? Step { get; init; }
 
+    /// <summary>The request whose reply or effect is wrong, if the checker can tell.</summary>
+    internal WrongRequest? Wrong { get; init; }
+
     /// <summary>Whether this is a known, exactly modelled API deviation after which checking continued.</summary>
     internal bool IsDeviation { get; init; }
 

@@ -43,6 +43,16 @@ internal static class FindingJson
             json.WriteEndArray();
         }
 
+        if (finding.Wrong is { } wrong)
+        {
+            json.WriteStartObject("wrong"u8);
+            json.WriteNumber("operation"u8, wrong.Operation);
+            json.WriteNumber("position"u8, wrong.Position);
+            if (wrong.Expected is not null)
+                json.WriteString("expected"u8, wrong.Expected);
+            json.WriteEndObject();
+        }
+
         json.WriteEndObject();
     }
 
@@ -62,7 +72,13 @@ internal static class FindingJson
         Time = finding.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         IsDoubt = finding.TryGetProperty("doubt"u8, out var doubt) && doubt.GetBoolean(),
         Operations = finding.TryGetProperty("operations"u8, out var indices) ? [.. indices.EnumerateArray().Select(index => index.GetInt64())] : [],
+        Wrong = finding.TryGetProperty("wrong"u8, out var wrong) ? ParseWrong(wrong) : null,
     };
+
+    private static WrongRequest ParseWrong(JsonElement wrong) => new(
+        wrong.GetProperty("operation"u8).GetInt64(),
+        wrong.GetProperty("position"u8).GetInt32(),
+        JsonFields.OptionalText(wrong, "expected"));
 
     /// <summary>
     /// Extracts the node from an older verdict's subject of the form "the stop of n1", or returns null.

@@ -70,7 +70,7 @@ internal sealed class LinearizabilityChecker(LinearizableModel? model = null, Se
         var isTold = proof is { Core.Count: 1, Pattern: null } && wrong.Finding?.Operations.Contains(proof.Core.Full(0).Index) == true;
         var proven = isTold ? wrong.Finding! : ProofFinding.Of(proof);
         if (wrong.Finding is { Subject: not null } named)
-            proven = proven with { Subject = named.Subject, Message = named.Message };
+            proven = proven with { Subject = named.Subject, Message = named.Message, Wrong = named.Wrong };
         return result with
         {
             Findings = [proven, .. result.Findings.Where(finding => !ReferenceEquals(finding, wrong.Finding))],

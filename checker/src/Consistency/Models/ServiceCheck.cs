@@ -85,8 +85,8 @@ internal sealed class ServiceCheck(
                     : call is { Function: ServiceHistory.Sequence, Value.Count: > 0 } && isSequential;
                 if (!isExpected)
                     throw new NotSupportedException();
-                exchanges.AddRange(
-                    call.Value.Items!.Value.Select(step => (call, ServiceExchange.Parse(step, call.IsOk))));
+                exchanges.AddRange(call.Value.Items!.Value.Select(
+                    (step, at) => (call, ServiceExchange.Parse(step, call.IsOk) with { Position = at })));
             }
 
             var specification = specify(exchanges.ConvertAll(one => one.Exchange));

@@ -63,9 +63,13 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
             (false, true) => "is rejected",
             _ => "returns the wrong reply",
         };
+        var whole = expected.FormatInFull();
+        var (seen, right) = CallText.ShortenBoth(RedisReply.DescribeInFull(Reply), whole);
         return new Mismatch(
             $"{Command.Form} {kind}",
-            $"{Command} returned {RedisReply.Describe(Reply)}, but Redis returns {expected}.");
+            $"{Command} returned {seen}, but Redis returns {right}.",
+            call.Steps[position].Position,
+            whole);
     }
 
     private static Outcome MarkEmptied(Outcome outcome) =>

@@ -30,7 +30,7 @@ internal sealed class CompatibilityCheck(string group)
         {
             var message = $"MULTI; {string.Join("; ", call.Commands)}; EXEC failed as a whole with "
                 + $"{RedisReply.Describe(call.Steps[0].Reply)}, but Redis executes it.";
-            _run.Report(call.Call, "EXEC is rejected", message, write: null);
+            _run.Report(call.Call, "EXEC is rejected", message, write: null, mismatch: null);
             Forget(call.Commands.SelectMany(command => command.Keys));
             return;
         }
@@ -75,7 +75,7 @@ internal sealed class CompatibilityCheck(string group)
             ? ("EXEC ignores a queueing error", null)
             : _suspects.Blame(command, mismatch.Rule);
         var fact = step.ReturnsNanInMulti ? FindingFact.NanInMulti : (FindingFact?)null;
-        _run.Report(call.Call, variant, mismatch.Message + DescribeWrites(command), write, fact);
+        _run.Report(call.Call, variant, mismatch.Message + DescribeWrites(command), write, mismatch, fact);
         Forget(keys);
     }
 

@@ -48,10 +48,12 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
         return
         [
             .. steps
-                .Select(step => step.Items!.Value)
-                .Where(step => !IsUnsupported(step[^1]))
+                .Select((step, position) => (Words: step.Items!.Value, Position: position))
+                .Where(step => !IsUnsupported(step.Words[^1]))
                 .Select(step => new RedisStep(
-                    new RedisCommand([.. step[..^1].Select(word => word.Text ?? word.ToString())]), step[^1])),
+                    new RedisCommand([.. step.Words[..^1].Select(word => word.Text ?? word.ToString())]),
+                    step.Words[^1],
+                    step.Position)),
         ];
     }
 

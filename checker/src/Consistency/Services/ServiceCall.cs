@@ -38,11 +38,14 @@ internal sealed record ServiceCall(
             (false, true) => "is rejected",
             _ => "returns the wrong reply",
         };
-        var right = transition.Expected is null
-            ? $"which {Service} does not"
-            : $"but {Service} returns {ServiceExchange.Abridge(transition.Expected)}";
+        var whole = transition.Expected is null ? null : ServiceExchange.Show(transition.Expected);
+        var (seen, expected) =
+            CallText.ShortenBoth(ServiceExchange.Show(Exchange.Reply), whole ?? "", ServiceExchange.MaxText);
+        var right = whole is null ? $"which {Service} does not" : $"but {Service} returns {expected}";
         return new Mismatch(
             $"{Exchange.Operation} {transition.Rule ?? rule}",
-            $"{Exchange} returned {ServiceExchange.Abridge(Exchange.Reply)}, {right}.");
+            $"{Exchange} returned {seen}, {right}.",
+            Exchange.Position,
+            whole);
     }
 }

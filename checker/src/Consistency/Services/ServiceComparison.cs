@@ -46,7 +46,8 @@ internal sealed class ServiceComparison(string kind, string? group)
 
     private void Report(ServiceCall call)
     {
-        var (variant, message) = call.Describe(_run.State.Likeliest);
+        var mismatch = call.Describe(_run.State.Likeliest);
+        var (variant, message) = (mismatch.Rule, mismatch.Message);
         var write = call.IsReadOnly ? _unconfirmed.FindLast(one => Overlap(one.Step.Scopes, call.Step.Scopes)) : null;
         if (write is not null)
         {
@@ -54,7 +55,7 @@ internal sealed class ServiceComparison(string kind, string? group)
             message += $" Preceding write: {write.Exchange}.";
         }
 
-        _run.Report(call.Call, variant, message, write?.Call.Index);
+        _run.Report(call.Call, variant, message, write?.Call.Index, mismatch);
         _unknown.UnionWith(call.Step.Scopes);
     }
 }

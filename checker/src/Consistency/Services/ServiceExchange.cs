@@ -6,7 +6,10 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services;
 /// <summary>A request with its reply, which is null if the outcome is unknown.</summary>
 internal sealed record ServiceExchange(string Operation, JsonObject Request, JsonObject? Reply)
 {
-    private const int MaxText = 400;
+    public const int MaxText = 400;
+
+    /// <summary>The request's index in its operation.</summary>
+    public int Position { get; init; }
 
     public bool IsRefused => Reply?[ServiceHistory.ErrorMember] is not null;
 

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -29,7 +30,8 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
         var needs = next.All[0].Needs;
         foreach (var (deviation, operation) in needs.Distinct())
         {
-            Report(call, deviation.Variant, $"{deviation.Summary} {step.Describe(State.Likeliest).Message}", operation);
+            var mismatch = step.Describe(State.Likeliest);
+            Report(call, deviation.Variant, $"{deviation.Summary} {mismatch.Message}", operation, mismatch);
             Findings[^1] = Findings[^1] with { IsDeviation = true };
             if (deviation.Standing == Standing.Inconclusive)
                 Findings[^1] = Findings[^1] with { Kind = HistoryKinds.NotInModel, IsDoubt = true };
@@ -44,7 +46,9 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
     /// <param name="call">The operation whose reply is wrong.</param>
     /// <param name="variant">The name of the difference.</param>
     /// <param name="write">The earlier operation that it is blamed on, if any.</param>
-    public void Report(in Call call, string variant, string message, long? write, FindingFact? fact = null) =>
+    /// <param name="mismatch">Null if the operation is wrong as a whole.</param>
+    public void Report(
+        in Call call, string variant, string message, long? write, Mismatch? mismatch, FindingFact? fact = null) =>
         Findings.Add(new Finding(kind, message)
         {
             Key = group,
@@ -53,5 +57,6 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
             Subject = variant,
             Variant = variant,
             Fact = fact,
+            Wrong = mismatch?.Locate(call.Index),
         });
 }

@@ -65,7 +65,10 @@ internal static class ExplainCommand
         {
             var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Key));
             if (!causes.IsEmpty)
-                reports.Add(BugReport.Of(StoredRun.LoadWithoutKeys(run.Root, faults), verdict with { Causes = causes }).TrimEnd());
+            {
+                var stored = StoredRun.LoadWithoutKeys(run.Root, faults);
+                reports.Add(BugReport.Of(stored, verdict with { Causes = causes }, directory).TrimEnd());
+            }
         }
 
         return reports.Count == 0

@@ -23,7 +23,7 @@ internal static class TrendsCommand
         var command = new Command(
             "trends",
             "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency "
-                + "of each phase by commit.") { archive, store, last };
+                + "of each phase by build.") { archive, store, last };
         command.SetAction((parsed, stop) => PrintAsync(
             archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)),
             parsed.GetRequiredValue(store),

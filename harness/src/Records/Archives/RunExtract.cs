@@ -32,6 +32,8 @@ internal static class RunExtract
             Defect = settings.Defect,
             Driver = subject?.Driver,
             Commit = subject?.Commit,
+            Program = ArchivedBuild.NameProgram(subject),
+            Digest = subject?.Digest,
             Nodes = settings.Nodes,
             Verdict = verdict.Verdict,
             Causes = [.. verdict.Causes.Select(CauseOutline.Of)],

@@ -30,6 +30,14 @@ internal sealed record RunOutline
     /// <summary>The commit of the build under test; null if unknown.</summary>
     public string? Commit { get; init; }
 
+    /// <inheritdoc cref="ArchivedBuild.Program"/>
+    public string Program { get; init; } = "";
+
+    /// <summary>The digest of the binary or image; null if unknown.</summary>
+    public string? Digest { get; init; }
+
+    public ArchivedBuild Build => new(Program, Commit, Digest);
+
     public required int Nodes { get; init; }
 
     public required Verdict Verdict { get; init; }

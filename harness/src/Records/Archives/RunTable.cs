@@ -13,16 +13,23 @@ internal static class RunTable
     /// <summary>The SQL that inserts or updates a run. It returns no id if the stored result is unchanged.</summary>
     private const string Upsert =
         """
-        insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome)
-        values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver, @commit, @nodes, @verdict, @outcome)
+        insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome,
+          node_program, node_digest)
+        values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver, @commit, @nodes, @verdict, @outcome,
+          @program, @digest)
         on conflict (fingerprint) do update set judgement = excluded.judgement, seconds = excluded.seconds, verdict = excluded.verdict,
-          outcome = excluded.outcome
-        where runs.judgement <> excluded.judgement or runs.outcome <> excluded.outcome
+          outcome = excluded.outcome, node_program = excluded.node_program, node_digest = excluded.node_digest
+        where runs.judgement <> excluded.judgement or runs.outcome <> excluded.outcome or runs.node_program is null
         returning id
         """;
 
+    /// <summary>Leaves out the runs that were archived without their build, so that they are added again.</summary>
     public static async Task<ImmutableHashSet<RunIdentity>> ReadIdentitiesAsync(SqlSession session) =>
-        [.. await session.ReadAsync("select fingerprint, judgement from runs", row => new RunIdentity(row.GetString(0), row.GetString(1)))];
+    [
+        .. await session.ReadAsync(
+            "select fingerprint, judgement from runs where node_program is not null",
+            row => new RunIdentity(row.GetString(0), row.GetString(1))),
+    ];
 
     /// <returns>The row's id; null if there is nothing new.</returns>
     public static async Task<long?> WriteAsync(SqlSession session, RunIdentity identity, RunOutline run) => (long?)await session.ScalarAsync(
@@ -38,6 +45,8 @@ internal static class RunTable
         ("defect", run.Defect),
         ("driver", run.Driver),
         ("commit", run.Commit),
+        ("program", run.Program),
+        ("digest", run.Digest),
         ("nodes", (long)run.Nodes),
         ("outcome", run.RecordedOutcome is { } outcome ? VerdictName.Of(outcome) : null),
         ("verdict", VerdictName.Of(run.Verdict)));
@@ -60,7 +69,9 @@ internal static class RunTable
         return
         [
             .. await session.ReadAsync(
-                $"select id, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome from runs where id in ({Newest}) order by started, id",
+                "select id, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, "
+                    + $"verdict, outcome, node_program, node_digest from runs where id in ({Newest}) "
+                    + "order by started, id",
                 row => Outline(row) with { Causes = [.. ofRun[row.GetInt64(0)]] },
                 ("most", (long)most)),
         ];
@@ -77,6 +88,8 @@ internal static class RunTable
         Defect = row.OptionalText(7),
         Driver = row.OptionalText(8),
         Commit = row.OptionalText(9),
+        Program = row.OptionalText(13) ?? "",
+        Digest = row.OptionalText(14),
         Nodes = row.GetInt32(10),
         Verdict = VerdictName.Parse(row.GetString(11)),
         RecordedOutcome = row.OptionalText(12) is { } outcome ? VerdictName.Parse(outcome) : null,

@@ -35,15 +35,19 @@ internal sealed record CampaignFolder(string Root, bool IsResumed)
     /// <summary>Whether the campaign has finished and will not be resumed.</summary>
     public bool IsOver => File.Exists(Over);
 
-    /// <summary>Every campaign of a store, the newest first.</summary>
-    public static IEnumerable<CampaignFolder> All(string store)
+    /// <summary>Every campaign that was started in a store, the newest first.</summary>
+    public static IEnumerable<CampaignFolder> All(string store) =>
+        AllWithMerges(store).Where(folder => File.Exists(folder.Order));
+
+    /// <summary>Also lists the results of merges, which have a verdict but no request or journal.</summary>
+    public static IEnumerable<CampaignFolder> AllWithMerges(string store)
     {
         var all = Path.Combine(store, Name);
         return Directory.Exists(all)
             ? Directory.GetDirectories(all)
                 .OrderDescending(StringComparer.Ordinal)
                 .Select(folder => new CampaignFolder(Path.GetFullPath(folder), IsResumed: true))
-                .Where(folder => File.Exists(folder.Order))
+                .Where(folder => File.Exists(folder.Order) || File.Exists(folder.Verdict))
             : [];
     }
 

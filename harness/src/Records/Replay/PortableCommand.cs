@@ -8,11 +8,13 @@ internal static partial class PortableCommand
     private static readonly string[] FileOptionNames =
     [
         "scenario", "repro", "known-issue", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues",
+        "approve",
     ];
 
     /// <summary>
     /// Makes a command's file paths relative. A file that exists keeps its location, unless only a GitHub runner has
-    /// it. Others outside the checkout are assumed to be in the working directory.
+    /// it. Others outside the checkout are assumed to be in the working directory, or in a store that was unpacked
+    /// there.
     /// </summary>
     /// <param name="command">As <see cref="ShellWords"/> formats it.</param>
     /// <param name="checkout">The folder that the reader has a copy of.</param>
@@ -37,9 +39,9 @@ internal static partial class PortableCommand
         if (!path.StartsWith('/'))
             return word;
         var relative = IsIn(checkout) ? $".{path[checkout.Length..]}"
-            : File.Exists(path.TrimEnd('\'')) && !IsIn(Environment.GetEnvironmentVariable("RUNNER_TEMP"))
+            : Path.Exists(path.TrimEnd('\'')) && !IsIn(Environment.GetEnvironmentVariable("RUNNER_TEMP"))
                 ? Path.GetRelativePath(checkout, path)
-                : $".{path[path.LastIndexOf('/')..]}";
+                : $".{Tail().Match(path).Value}";
         return word[..^path.Length] + relative;
 
         bool IsIn(string? folder) => folder is not null && path.StartsWith($"{folder}/", StringComparison.Ordinal);
@@ -48,4 +50,11 @@ internal static partial class PortableCommand
     [GeneratedRegex(
         @"(\$'([^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Word();
+
+    /// <summary>Matches a path from its store on, <c>/STORE/NAME/TIME…</c>, or else its last part.</summary>
+    [GeneratedRegex(
+        @"(/[^/]+){2}/[0-9]{8}T[0-9]{6}\.[0-9]{3}Z.*|/[^/]*\z",
+        RegexOptions.ExplicitCapture | RegexOptions.Singleline,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Tail();
 }

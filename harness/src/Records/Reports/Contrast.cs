@@ -10,6 +10,9 @@ internal sealed record Contrast(string? Expected, string Actual)
     /// <summary>Whether the change is accepted, so that the replies are labelled only with their sources.</summary>
     public bool IsAccepted { get; init; }
 
+    /// <summary>What happened in full, if <see cref="Actual"/> is shortened. The page shows it on request.</summary>
+    public string? Whole { get; init; }
+
     public IEnumerable<(string Label, string Text)> ListRows()
     {
         var (expected, actual) = Sources switch

@@ -34,6 +34,9 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     /// <summary>The folder with the nodes' logs and disks.</summary>
     public string? Files { get; init; }
 
+    /// <summary>The escaped relative path from the page to the report of the item's run.</summary>
+    public string? RunLink { get; init; }
+
     /// <summary>Supporting details, which the report shows in small print.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 

@@ -19,8 +19,10 @@ internal static class RunSection
     public static IEnumerable<string> Lines(StoredRun run)
     {
         var settings = run.Plan.Settings;
-        yield return $"seed {run.Plan.Seed}, {settings.Nodes} nodes, time limit {settings.TimeLimit.TotalSeconds:0.#} s";
-        yield return $"workload {settings.Workload}: {settings.Concurrency} clients, up to {settings.Rate} operations a second";
+        yield return $"seed {run.Plan.Seed}, {TextLayout.Count(settings.Nodes, "node")}, "
+            + $"time limit {settings.TimeLimit.TotalSeconds:0.#} s";
+        yield return $"workload {settings.Workload}: {TextLayout.Count(settings.Concurrency, "client")}, "
+            + $"up to {settings.Rate} operations a second";
         foreach (var skipped in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.WorkloadSkipped }))
             yield return $"skipped: {skipped.Detail}";
         if (Note(run, DriverNote) is { } driver)

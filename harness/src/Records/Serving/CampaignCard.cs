@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <summary>A campaign's entry in the <c>serve</c> web UI.</summary>
 /// <param name="Id">Its folder in the store, <c>campaigns/&lt;time&gt;</c>.</param>
 /// <param name="Name">The campaign's name, such as <c>nightly</c>.</param>
-/// <param name="Shard">The shard, such as <c>2/4</c>.</param>
+/// <param name="Shard">The shard, such as <c>2/4</c>; empty for a merge.</param>
 /// <param name="Started">When its first run began.</param>
 /// <param name="IsOver">Whether it is done; one that was cut off goes on with the same command.</param>
 /// <param name="Runs">Its runs, in the order of time.</param>
@@ -24,7 +24,9 @@ internal sealed record CampaignCard(string Id, string Name, string Shard, DateTi
     /// <param name="Error">Why it failed.</param>
     public sealed record Run(string Name, double Seconds, string? Id, string? Verdict, string? Error)
     {
-        /// <summary>The run's verdict after excusing accepted known issues. Defaults to <c>Verdict</c>.</summary>
+        /// <summary>
+        /// The run's verdict after excusing accepted known issues, or <c>untested</c>. Defaults to <c>Verdict</c>.
+        /// </summary>
         public string? Outcome { get => field ?? Verdict; init; }
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text.Json;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -17,7 +18,7 @@ internal static class CampaignCards
         var verdicts = runs.ToDictionary(run => run.Id, StringComparer.Ordinal);
         return
         [
-            .. CampaignFolder.All(store).Select(campaign => Read(campaign, verdicts))
+            .. CampaignFolder.AllWithMerges(store).Select(campaign => Read(campaign, verdicts))
                 .OrderByDescending(card => card.Started),
         ];
     }
@@ -25,16 +26,23 @@ internal static class CampaignCards
     private static CampaignCard Read(CampaignFolder campaign, Dictionary<string, RunCard> verdicts)
     {
         var order = TopLevelJson.Read(campaign.Order, "campaign", "shard");
-        var stored = TopLevelJson.Read(campaign.Verdict, "verdict", "headline", "advice", "started", "runs");
-        var outcomes = ListOutcomes(stored.GetValueOrDefault("runs"));
+        var stored = TopLevelJson.Read(
+            campaign.Verdict, "verdict", "headline", "advice", "started", "runs", "campaign");
+        var isMerge = !File.Exists(campaign.Order);
         var folder = new RunFolder(campaign.Root);
         var started = stored.GetValueOrDefault("started") is { ValueKind: JsonValueKind.String } text
             && text.TryGetDateTimeOffset(out var time)
                 ? time
-                : folder.TimeInName ?? new DateTimeOffset(File.GetLastWriteTimeUtc(campaign.Order));
+                : folder.TimeInName ?? new DateTimeOffset(Directory.GetLastWriteTimeUtc(campaign.Root));
+        var decided = ListDecided(stored.GetValueOrDefault("runs"), verdicts);
+        var outcomes = decided.ToLookup(run => run.Label, run => run.Run.Outcome, StringComparer.Ordinal);
+        var runs = isMerge
+            ? decided.Select(run => run.Run)
+            : JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => Run(entry, verdicts, outcomes));
+        var name = isMerge ? Text(stored, "campaign") : Text(order, "campaign");
         return new CampaignCard(
-            folder.Label, Text(order, "campaign"), Text(order, "shard"), started, campaign.IsOver,
-            [.. JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => Run(entry, verdicts, outcomes))])
+            folder.Label, name is "" ? folder.Label : name, Text(order, "shard"), started, isMerge || campaign.IsOver,
+            [.. runs])
         {
             Result = ReadResult(campaign, stored),
         };
@@ -64,18 +72,27 @@ internal static class CampaignCards
         }
     }
 
-    /// <summary>Returns the outcomes in a campaign's verdict by the label of each run's folder.</summary>
-    private static ILookup<string, string> ListOutcomes(JsonElement runs) =>
-        (runs.ValueKind == JsonValueKind.Array ? runs.EnumerateArray().ToList() : [])
-        .Where(run => run.ValueKind == JsonValueKind.Object)
-        .ToLookup(
-            run => run.TryGetProperty("folder", out var folder) ? RunLocator.Label(folder.ToString()) : "",
-            run => run.TryGetProperty("verdict", out var verdict) ? verdict.ToString() : "",
-            StringComparer.Ordinal);
+    /// <summary>Returns the runs in a campaign's verdict, each with the label of its folder.</summary>
+    private static List<(string Label, CampaignCard.Run Run)> ListDecided(
+        JsonElement runs, Dictionary<string, RunCard> verdicts) =>
+    [
+        .. from run in runs.ValueKind == JsonValueKind.Array ? runs.EnumerateArray().ToList() : []
+           where run.ValueKind == JsonValueKind.Object
+           let label = RunLocator.Label(Member(run, "folder"))
+           let card = verdicts.GetValueOrDefault(label)
+           let seconds = double.TryParse(Member(run, "seconds"), CultureInfo.InvariantCulture, out var took) ? took : 0
+           select (label, new CampaignCard.Run(Member(run, "id"), seconds, card?.Id, card?.Verdict, Error: null)
+           {
+               Outcome = Member(run, "reason") == "not-tested" ? "untested" : Member(run, "verdict"),
+           }),
+    ];
+
+    private static string Member(JsonElement run, string name) =>
+        run.TryGetProperty(name, out var member) ? member.ToString() : "";
 
     /// <summary>Creates a run's entry, without a link if the run is not in this store.</summary>
     private static CampaignCard.Run Run(
-        CampaignEntry entry, Dictionary<string, RunCard> verdicts, ILookup<string, string> outcomes)
+        CampaignEntry entry, Dictionary<string, RunCard> verdicts, ILookup<string, string?> outcomes)
     {
         var label = entry.Folder is { } folder ? new RunFolder(folder).Label : null;
         var run = label is null ? null : verdicts.GetValueOrDefault(label);

@@ -30,6 +30,13 @@ internal sealed record RunCard
 
     public ImmutableArray<CardCause> Causes { get; init; } = [];
 
+    /// <summary>The kinds of fault in the run's plan.</summary>
+    public ImmutableArray<string> Faults { get; init; } = [];
+
+    public string? Commit { get; init; }
+
+    public string? Digest { get; init; }
+
     /// <summary>A short description of the tested build; null if not recorded.</summary>
     [JsonInclude]
     internal string? Build { get; init; }

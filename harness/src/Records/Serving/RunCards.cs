@@ -24,7 +24,8 @@ internal sealed class RunCards(RunStore store)
     public ImmutableArray<RunCard> Read() => [.. store.Runs.AsParallel().Select(Card).OrderByDescending(card => card.Started).ThenBy(card => card.Id, StringComparer.Ordinal)];
 
     /// <summary>Reads a run's outcome, or returns null if its verdict is missing or unreadable.</summary>
-    public static PageOutcome? ReadOutcome(RunFolder run)
+    /// <param name="issues">The entries that supply the titles of known causes.</param>
+    public static PageOutcome? ReadOutcome(RunFolder run, ImmutableArray<KnownIssue> issues)
     {
         try
         {
@@ -32,7 +33,7 @@ internal sealed class RunCards(RunStore store)
             var verdict = VerdictFile.Read(file, run.Verdict);
             var findings = new Lazy<ListedFindings>(() => new ListedFindings(verdict));
             var overview = new RunOverview(verdict, StoredOutcome.Decide(run, verdict));
-            return new PageOutcome(overview, cause => PageCause.Of(cause, findings.Value, []));
+            return new PageOutcome(overview, cause => PageCause.Of(cause, findings.Value, issues));
         }
         catch (Exception e)
             when (e is MalformedInputException or StoreException or IOException or UnauthorizedAccessException)
@@ -54,13 +55,14 @@ internal sealed class RunCards(RunStore store)
 
     private static RunCard Read(RunFolder run)
     {
-        var plan = TopLevelJson.Read(run.Plan, "seed", "settings", "scenario");
+        var plan = TopLevelJson.Read(run.Plan, "seed", "settings", "scenario", "steps");
         var verdict = TopLevelJson.Read(run.Verdict, "verdict", "causes");
         var settings = plan.GetValueOrDefault("settings");
         ImmutableArray<CardCause> causes = [.. Items(verdict.GetValueOrDefault("causes")).Select(Cause)];
 
         // Only these can make the outcome differ from the verdict, and it takes the whole file to tell.
         var mayPass = causes.Any(cause => cause.KnownIssue is not null) || ComparisonFile.Exists(run);
+        var subject = ReadSubject(run);
         return new RunCard
         {
             Id = run.Label,
@@ -72,22 +74,29 @@ internal sealed class RunCards(RunStore store)
             Defect = Text(Member(settings, "defect")),
             Nodes = Member(settings, "nodes") is { ValueKind: JsonValueKind.Number } nodes && nodes.TryGetInt32(out var count) ? count : null,
             Causes = causes,
-            Build = ReadBuild(run),
-            Outcome = mayPass ? ReadOutcome(run)?.Verdict : null,
+            Build = subject is null ? null : Provenance.Name(subject),
+            Commit = subject?.Commit,
+            Digest = subject?.Digest,
+            Faults =
+            [
+                .. Items(plan.GetValueOrDefault("steps")).Select(step => Text(Member(Member(step, "fault"), "kind")))
+                    .OfType<string>().Distinct(StringComparer.Ordinal),
+            ],
+            Outcome = mayPass ? ReadOutcome(run, [])?.Verdict : null,
         };
     }
 
     /// <summary>
     /// Reads the tested build from the first timeline events, where it is recorded before any node starts.
     /// </summary>
-    private static string? ReadBuild(RunFolder run)
+    private static RunSubject? ReadSubject(RunFolder run)
     {
         const int FirstEvents = 5;
         try
         {
             var lines = File.Exists(run.Timeline) ? File.ReadLines(run.Timeline).Take(FirstEvents) : [];
             using var head = new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => $"{line}\n"))));
-            return RunSubject.In(TimelineReader.Read(head, run.Timeline)) is { } found ? Provenance.Name(found) : null;
+            return RunSubject.In(TimelineReader.Read(head, run.Timeline));
         }
         catch (Exception e) when (e is MalformedInputException or IOException or UnauthorizedAccessException)
         {

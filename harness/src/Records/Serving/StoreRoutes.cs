@@ -75,6 +75,8 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         return Results.Json(new
         {
             node = subject is null ? null : SubjectText.Node(subject),
+            arguments = subject?.Arguments,
+            variables = subject?.Variables,
             replay = ReplayCommand.Rollout(run.Plan, subject ?? StoredRun.UnrecordedSubject),
             judge = ReplayCommand.Judge(run.Root, subject),
         });
@@ -82,7 +84,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
 
     private IResult Outcome(string name, string time) =>
         _files.Find($"{name}/{time}") is DirectoryInfo found
-        && RunCards.ReadOutcome(new RunFolder(found.FullName)) is { } outcome
+        && new RunFolder(found.FullName) is var run && RunCards.ReadOutcome(run, IssueTitles.Read(run)) is { } outcome
             ? Results.Json(outcome)
             : Results.NotFound();
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <param name="Runs">The runs in the order of time.</param>
 /// <param name="Causes">Since when, and until when, each cause has shown.</param>
 /// <param name="Kinds">How the runs of each scenario ended.</param>
-/// <param name="Speeds">How fast each phase was with each commit.</param>
+/// <param name="Speeds">How fast each phase was with each build.</param>
 internal sealed record TrendPage(
     string Archive, ImmutableArray<TrendPage.Run> Runs, ImmutableArray<TrendPage.Cause> Causes, ImmutableArray<KindTrend> Kinds, ImmutableArray<SpeedTrend> Speeds)
 {
@@ -31,7 +31,10 @@ internal sealed record TrendPage(
             [
                 .. from found in CauseTrend.Find(runs)
                    let cause = found.Trend
-                   select new Cause(cause.Mechanism, cause.What, cause.Runs, cause.Since)
+                   let title = cause.Uncovered == 0
+                       ? IssueTitles.FindShipped(cause.KnownIssue, cause.KnownIssueLink)
+                       : null
+                   select new Cause(cause.Mechanism, title ?? cause.What, cause.Runs, cause.Since)
                    {
                        Signature = cause.Signature,
                        Identity = found.Identity,

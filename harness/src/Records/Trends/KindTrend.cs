@@ -7,10 +7,10 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 /// <param name="Name">The scenario or the name, and the planted defect if there is one.</param>
 internal sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, int Unknown)
 {
-    /// <summary>The number of runs that repeated an earlier one on the same commit.</summary>
+    /// <summary>The number of runs that repeated an earlier one on the same build.</summary>
     public required int Repeated { get; init; }
 
-    /// <summary>The number of repeated runs whose outcome differed from the previous run on that commit.</summary>
+    /// <summary>The number of repeated runs whose outcome differed from the previous run on that build.</summary>
     public required int Flips { get; init; }
 
     /// <summary>The fraction of repeated runs whose outcome changed; null if none was repeated.</summary>
@@ -22,7 +22,8 @@ internal sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, 
 
     private static KindTrend Of(IGrouping<string, RunOutline> runs)
     {
-        var pairs = runs.GroupBy(run => run.Commit, StringComparer.Ordinal).SelectMany(commit => commit.Zip(commit.Skip(1))).ToList();
+        var pairs = runs.Where(run => run.Build.IsIdentified).GroupBy(run => run.Build)
+            .SelectMany(build => build.Zip(build.Skip(1))).ToList();
         return new KindTrend(runs.Key, runs.Count(), Count(runs, Verdict.Valid), Count(runs, Verdict.Invalid), Count(runs, Verdict.Unknown))
         {
             Repeated = pairs.Count,

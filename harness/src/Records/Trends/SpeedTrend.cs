@@ -2,22 +2,22 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Records.Trends;
 
-/// <summary>How fast one kind of operation was in one phase, over all runs of a commit.</summary>
-/// <param name="Commit">The commit of the build under test; null if unknown.</param>
+/// <summary>How fast one kind of operation was in one phase, over all runs of a build.</summary>
 /// <param name="Phase">The phase of the rollout.</param>
 /// <param name="Runs">How many runs were measured.</param>
 /// <param name="PerSecond">Operations that succeeded in a second.</param>
 /// <param name="Median">The median of the runs' medians, in milliseconds; null if nothing succeeded.</param>
 /// <param name="Percentile99">The median of the runs' 99th percentiles.</param>
-internal sealed record SpeedTrend(string? Commit, string Phase, string Function, int Runs, double PerSecond, double? Median, double? Percentile99)
+internal sealed record SpeedTrend(
+    ArchivedBuild Build, string Phase, string Function, int Runs, double PerSecond, double? Median, double? Percentile99)
 {
-    /// <summary>Aggregates measurements by commit, phase and operation, in order of first appearance.</summary>
+    /// <summary>Aggregates measurements by build, phase and operation, in order of first appearance.</summary>
     public static IEnumerable<SpeedTrend> Of(IEnumerable<RunSpeed> speeds) =>
         from run in speeds
-        group run.Speed by (run.Commit, run.Speed.Phase, run.Speed.Function) into alike
+        group run.Speed by (run.Build, run.Speed.Phase, run.Speed.Function) into alike
         let seconds = alike.Sum(speed => speed.Seconds)
         select new SpeedTrend(
-            alike.Key.Commit,
+            alike.Key.Build,
             alike.Key.Phase,
             alike.Key.Function,
             alike.Count(),

@@ -36,7 +36,7 @@ internal abstract class ArchiveTests
                     { KnownIssue = "U-1", Issue = "U-1" }));
             Assert.That(outline with { Causes = [] }, Is.EqualTo(run.Outline with { Causes = [] }));
             Assert.That(speeds.Select(speed => speed.Speed), Is.EquivalentTo(run.Speeds).And.Not.Empty);
-            Assert.That(speeds[0].Commit, Is.EqualTo("c0ffee"));
+            Assert.That(speeds[0].Build.Commit, Is.EqualTo("c0ffee"));
         });
     }
 

@@ -7,6 +7,9 @@ internal sealed class PortableCommandTests
     [TestCase("scenario", "/ci/repo/tests/a.json", "./tests/a.json")]
     [TestCase("--node-binary", "/ci/repository/it's a node", "./it's a node")]
     [TestCase("--known-issues", "/ci/repo/a\n' b.json", "./a\n' b.json")]
+    [TestCase("known-issue", "/job/store/dense/20270104T193903.346Z", "./store/dense/20270104T193903.346Z")]
+    [TestCase("--plan", "/job/a b/x/20270104T193903.346Z-2/plan.json", "./a b/x/20270104T193903.346Z-2/plan.json")]
+    [TestCase("approve", "/job/merged", "./merged")]
     [TestCase("--against", "ghcr.io/o/node:1", "ghcr.io/o/node:1")]
     [TestCase("--node-arg", "/etc/x --plan /y", "/etc/x --plan /y")]
     public void Only_the_paths_of_the_suites_own_inputs_change(

@@ -46,21 +46,34 @@ internal class TrendTests
         Assert.That(trends[1], Is.EqualTo(new KindTrend("mended", 3, 2, 0, 1) { Repeated = 1, Flips = 0 }));
     }
 
+    [TestCase(null, "sha256:a", "sha256:a", ExpectedResult = 1.0)]
+    [TestCase(null, "sha256:a", "sha256:b", ExpectedResult = null)]
+    [TestCase("c0ffee", "sha256:a", "sha256:b", ExpectedResult = null)]
+    [TestCase(null, null, null, ExpectedResult = null)]
+    public double? Only_runs_of_one_identified_build_can_be_flaky(string? commit, string? first, string? second) =>
+        KindTrend.Of(
+        [
+            ArchiveSample.Outline(0, Verdict.Invalid, commit) with { Digest = first },
+            ArchiveSample.Outline(1, Verdict.Valid, commit) with { Digest = second },
+        ]).Single().Flakiness;
+
     [Test]
     public void Runs_with_a_planted_defect_are_a_kind_of_their_own() => Assert.That(
         KindTrend.Of([ArchiveSample.Outline(0, Verdict.Valid), ArchiveSample.Outline(1) with { Defect = "stale-read" }]).Select(trend => trend.Name),
         Is.EqualTo(new[] { "rollout", "rollout with stale-read" }));
 
     [Test]
-    public void Speeds_are_aggregated_per_commit()
+    public void Speeds_are_aggregated_per_build()
     {
         static RunSpeed Speed(string commit, double median, long ok) =>
-            new(ArchiveSample.Start, commit, new PhaseSpeed("phase1", "read", 10) { Ok = ok, Failed = 0, Info = 0, Median = median, Percentile99 = 2 * median });
+            new(ArchiveSample.Start, Build(commit), new PhaseSpeed("phase1", "read", 10)
+            { Ok = ok, Failed = 0, Info = 0, Median = median, Percentile99 = 2 * median });
+        static ArchivedBuild Build(string commit) => new("elastickv", commit, Digest: null);
 
         Assert.That(SpeedTrend.Of([Speed("a", 1, 100), Speed("a", 9, 300), Speed("a", 2, 200), Speed("b", 3, 0)]), Is.EqualTo(new[]
         {
-            new SpeedTrend("a", "phase1", "read", 3, 20, 2, 4),
-            new SpeedTrend("b", "phase1", "read", 1, 0, 3, 6),
+            new SpeedTrend(Build("a"), "phase1", "read", 3, 20, 2, 4),
+            new SpeedTrend(Build("b"), "phase1", "read", 1, 0, 3, 6),
         }));
     }
 

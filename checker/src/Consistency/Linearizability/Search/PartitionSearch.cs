@@ -84,6 +84,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
             Key = _partition.Key,
             Node = stuck.Node,
             Operations = Guilty(search.Longest),
+            Wrong = mismatch?.Locate(stuck.Index),
         };
     }
 

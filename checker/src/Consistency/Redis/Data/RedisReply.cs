@@ -32,8 +32,10 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
     public static string? ErrorOf(OperationValue reply) =>
         reply.Count == 1 && reply[0].Count == 2 && reply[0][0].Text == ErrorTag ? reply[0][1].Text : null;
 
-    public static string Describe(OperationValue reply) =>
-        CallText.OfValue(ErrorOf(reply) is { } error ? OperationValue.Of($"(error) {error}") : reply);
+    public static string Describe(OperationValue reply) => CallText.Shorten(DescribeInFull(reply));
+
+    public static string DescribeInFull(OperationValue reply) =>
+        CallText.InFull(ErrorOf(reply) is { } error ? OperationValue.Of($"(error) {error}") : reply);
 
     public bool Matches(OperationValue seen)
     {
@@ -52,7 +54,9 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
         };
     }
 
-    public override string ToString() => Shape == ReplyShape.Between ? $"{Value[0]} to {Value[1]}" : Describe(Value);
+    public string FormatInFull() => Shape == ReplyShape.Between ? $"{Value[0]} to {Value[1]}" : DescribeInFull(Value);
+
+    public override string ToString() => CallText.Shorten(FormatInFull());
 
     private static bool IsWrongType(string error) => error.StartsWith(WrongType, StringComparison.Ordinal);
 

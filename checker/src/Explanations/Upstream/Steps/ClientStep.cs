@@ -10,6 +10,9 @@ internal abstract class ClientStep(Call call, int turn)
 
     public int Turn => turn;
 
+    /// <summary>The request's index in its operation; null for a transaction of several.</summary>
+    public virtual int? Position => turn;
+
     public abstract bool IsReadOnly { get; }
 
     /// <summary>Whether the step's reply indicates that it modified data.</summary>

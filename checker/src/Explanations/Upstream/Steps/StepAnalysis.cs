@@ -189,6 +189,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             Operations = [place.Step.Call.Index],
             Subject = deviation.Variant,
             Variant = deviation.Variant,
+            Wrong = Locate(place.Step, position: null),
         };
 
     private Finding Report(Finding rejection, StepPlacement place, WrongStep fault)
@@ -212,6 +213,10 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             Variant = former ?? (rejection.Variant is null ? null : fault.Name),
             Step = fault.ListedAs,
             Diagnosis = fault.Name,
+            Wrong = Locate(place.Step, fault.Position),
         };
     }
+
+    private static WrongRequest? Locate(ClientStep? step, int? position) =>
+        step is not null && (position ?? step.Position) is { } at ? new(step.Call.Index, at) : null;
 }

@@ -13,4 +13,7 @@ internal sealed record WrongStep(string? Request, string Effect, Func<string> De
     /// and is otherwise <c>Name</c>.
     /// </summary>
     public string ListedAs { get => field ?? Name; init; }
+
+    /// <summary>The wrong command's index in its operation, if the check singled one out.</summary>
+    public int? Position { get; init; }
 }

@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Cli.Commands.Help;
 
-/// <summary>The commands and options that <c>--help</c> lists; <c>--help-all</c> lists all.</summary>
+/// <summary>The options that a command's <c>--help</c> lists; <c>--help-all</c> lists all.</summary>
 internal static class EverydayHelp
 {
     public const string AllOption = "--help-all";
 
-    /// <summary>The commonly used commands and options that <c>--help</c> lists.</summary>
+    /// <summary>The common options by command. Any other command always lists all of its options.</summary>
     public static IReadOnlyDictionary<string, string[]> Options { get; } =
         new Dictionary<string, string[]>(StringComparer.Ordinal)
         {

@@ -54,7 +54,7 @@ internal static class ParseErrorText
         if (unmatched is [var typed, ..] && NameHint.Suggest(typed, command.Subcommands.Select(one => one.Name)) is { } hint)
             return ErrorLine.Of($"{typed} is not a command of {NameOf(command)}: {hint}");
         var known = string.Join(", ", command.Subcommands.Select(subcommand => subcommand.Name)
-            .Where(name => command is not RootCommand || EverydayHelp.Options.ContainsKey(name)));
+            .Where(name => command is not RootCommand || RootHelp.IsEveryday(name)));
         return unmatched is [var first, ..] ? $"{first} is not a command of {NameOf(command)}: use {known}." : $"{NameOf(command)} needs a command: use {known}.";
     }
 

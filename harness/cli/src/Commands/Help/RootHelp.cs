@@ -16,27 +16,44 @@ internal static class RootHelp
         "explain > bug.md",
     ];
 
-    public static readonly (string Title, (string Name, string Line)[] Commands)[] Groups =
+    /// <summary>The commands that <c>--help</c> lists, by job.</summary>
+    private static readonly (string Title, (string Name, string Line)[] Commands)[] Everyday =
     [
-        ("Test a build",
+        ("Set up",
         [
             ("init", "Write jepsen.json, so that other commands need no options"),
-            ("rollout", "Run the encryption rollout under load and random faults"),
-            ("scenario", "Run one fixed sequence of faults, built in or from a file"),
-            ("campaign", "Run many tests for one verdict: pull-request, nightly or gate"),
-            ("repro", "Show a known bug, or prove that it is fixed"),
-            ("twins", "Compare the answers of encrypted and clear, or of two builds"),
-            ("instrument", "Build a Go node that can be killed or delayed at any line"),
             ("doctor", "Check that this machine can run a cluster"),
         ]),
-        ("Look into a result",
+        ("Test a build",
+        [
+            ("rollout", "Run the encryption rollout under load and random faults"),
+            ("campaign", "Run many tests for one verdict: pull-request, nightly or gate"),
+            ("repro", "Show a known bug, or prove that it is fixed"),
+        ]),
+        ("Understand a failure",
         [
             ("explain", "Print a bug report for a run, campaign or known issue"),
-            ("serve", "Browse the stored runs"),
             ("shrink", "Find the smallest plan that shows a bug"),
-            ("known-issue", "Add a bug to your list of known issues"),
-            ("approve", "Accept the intended changes that a comparison has found"),
             ("judge", "Check a stored run again"),
+        ]),
+        ("Accept a finding",
+        [
+            ("approve", "Accept the intended changes that a comparison has found"),
+            ("known-issue", "Add a bug to your list of known issues"),
+        ]),
+    ];
+
+    private static readonly (string Title, (string Name, string Line)[] Commands)[] Others =
+    [
+        ("Run one kind of test",
+        [
+            ("scenario", "Run one fixed sequence of faults, built in or from a file"),
+            ("twins", "Compare the answers of encrypted and clear, or of two builds"),
+            ("instrument", "Build a Go node that can be killed or delayed at any line"),
+        ]),
+        ("Look at many results",
+        [
+            ("serve", "Browse the stored runs"),
             ("merge", "Combine the shards of a campaign"),
             ("coverage", "List the code that no run executed"),
             ("trends", "Show causes, flaky scenarios and speed over time"),
@@ -68,13 +85,17 @@ internal static class RootHelp
         ]),
     ];
 
+    public static (string Title, (string Name, string Line)[] Commands)[] Groups => [.. Everyday, .. Others];
+
+    public static bool IsEveryday(string name) =>
+        Everyday.SelectMany(group => group.Commands).Any(command => command.Name == name);
+
     public static IEnumerable<string> Format(Command root, bool showsAll) =>
     [
         root.Description ?? "",
         "",
         $"Usage: {Executable.Name} COMMAND [options] | COMMAND --help | --version",
-        .. Groups.SelectMany(group => group.Commands
-            .Where(command => showsAll || EverydayHelp.Options.ContainsKey(command.Name))
+        .. (showsAll ? Groups : Everyday).SelectMany(group => group.Commands
             .Select((command, place) =>
                 $"{(place == 0 ? $"\n{group.Title}:\n" : "")}  {command.Name,-13}{command.Line}")),
         "",

@@ -26,7 +26,8 @@ internal static class CampaignReports
         await File.WriteAllTextAsync(folder.Markdown, markdown);
         await File.WriteAllTextAsync(
             Path.Combine(folder.Root, PromiseReport.PageName), PromiseReport.FormatPage(result, folder.Root));
-        await File.WriteAllTextAsync(Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result));
+        await File.WriteAllTextAsync(
+            Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result, folder.Root));
         SubjectFile.Write(folder, result.Campaign.Tested);
         await using (var verdict = File.Create(folder.Verdict))
             CampaignVerdictFile.Write(result, verdict);

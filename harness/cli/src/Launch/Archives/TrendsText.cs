@@ -14,8 +14,7 @@ namespace Elastickv.Jepsen.Cli.Launch.Archives;
 /// </summary>
 internal static class TrendsText
 {
-    private const int MaxCommits = 4;
-    private const int ShortCommit = 10;
+    private const int MaxBuilds = 4;
     private const int MaxName = 80;
 
     public static IEnumerable<string> Lines(ImmutableArray<RunOutline> runs, ImmutableArray<RunSpeed> speeds) =>
@@ -59,27 +58,36 @@ internal static class TrendsText
     }
 
     /// <summary>
-    /// Formats throughput and latency by phase and operation, with the latest commits in adjacent rows.
+    /// Formats throughput and latency by phase and operation, with each program's latest builds in adjacent rows.
     /// </summary>
     private static IEnumerable<string> Speeds(ImmutableArray<RunSpeed> speeds)
     {
         var trends = SpeedTrend.Of(speeds).ToList();
-        var commits = trends.Select(trend => trend.Commit).Distinct().TakeLast(MaxCommits).ToList();
+        var builds = trends.Select(trend => trend.Build).Distinct()
+            .GroupBy(build => build.Program, StringComparer.Ordinal)
+            .SelectMany(program => program.TakeLast(MaxBuilds)).ToList();
         var phases = trends.Select(trend => trend.Phase).Distinct().ToList();
+        var hasSeveral = builds.Exists(build => build.Program != builds[0].Program);
         return ColumnText.Lines(
-            ["phase", "operation", "commit", " runs", " ok/s", " median ms", " p99 ms"],
-            trends.Where(trend => commits.Contains(trend.Commit))
-                .OrderBy(trend => phases.IndexOf(trend.Phase)).ThenBy(trend => trend.Function, StringComparer.Ordinal).ThenBy(trend => commits.IndexOf(trend.Commit))
-                .Select(trend => (string[])[trend.Phase, trend.Function, Commit(trend.Commit), Text(trend.Runs), Text(trend.PerSecond), Text(trend.Median), Text(trend.Percentile99)]));
+            ["phase", "operation", "build", " runs", " ok/s", " median ms", " p99 ms"],
+            trends.Where(trend => builds.Contains(trend.Build))
+                .OrderBy(trend => phases.IndexOf(trend.Phase)).ThenBy(trend => trend.Function, StringComparer.Ordinal)
+                .ThenBy(trend => builds.IndexOf(trend.Build))
+                .Select(trend => (string[])
+                [
+                    trend.Phase, trend.Function, Name(trend.Build), Text(trend.Runs), Text(trend.PerSecond),
+                    Text(trend.Median), Text(trend.Percentile99),
+                ]));
+
+        string Name(ArchivedBuild build) =>
+            TextLayout.Clip(hasSeveral ? $"{build.Program} {build.Label}".TrimStart() : build.Label, MaxName);
     }
 
     private static string Flaky(KindTrend kind) => kind.Flakiness is { } part ? string.Create(CultureInfo.InvariantCulture, $"{part * 100:0} %") : "-";
 
-    private static string Place(RunOutline run) => $"{Day(run)} {run.Folder}{(run.Commit is null ? "" : $" @{Commit(run.Commit)}")}";
+    private static string Place(RunOutline run) => $"{Day(run)} {run.Folder}{(run.Commit is null ? "" : $" @{run.Build.Label}")}";
 
     private static string Day(RunOutline run) => run.Started.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
-    private static string Commit(string? commit) => commit is null ? "unknown" : commit[..Math.Min(commit.Length, ShortCommit)];
 
     private static string Text(int count) => count.ToString(CultureInfo.InvariantCulture);
 

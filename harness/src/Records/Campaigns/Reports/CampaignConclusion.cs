@@ -26,6 +26,8 @@ internal static class CampaignConclusion
         var document = new CampaignDocument(result);
         List<string> rest =
         [
+            .. document.Acceptances.Select(one => $"{one.Advice} {one.Command}".TrimEnd()),
+            .. Shorten([.. document.Worse.Items.Select(item => $"Worse, {item.Label}: {item.Text}")], MaxListLines),
             .. document.Summaries,
             .. Shorten([.. BaselineChange.Of(result)?.Absent.Select(line => $"   {line}") ?? []], MaxListLines),
             .. Untested(result, document.IsAboutRelease),

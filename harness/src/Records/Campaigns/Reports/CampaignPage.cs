@@ -12,21 +12,28 @@ internal static class CampaignPage
     /// <summary>The most failures that fit on the first screen. More get an index.</summary>
     private const int MaxWithoutIndex = 2;
 
-    public static string Format(CampaignResult result)
+    /// <param name="folder">Where the page will be; null for a page without links to other files.</param>
+    public static string Format(CampaignResult result, string? folder = null)
     {
-        var document = new CampaignDocument(result);
+        var document = new CampaignDocument(result, folder);
         var problems = document.ListProblems().ToList();
         var index = problems is [{ Items: { Length: > MaxWithoutIndex } items }, ..]
             ? items.DistinctBy(item => item.Text, StringComparer.Ordinal)
                 .Select(item => $"<li><a href=\"#{item.Id}\">{Escape(item.Text)}</a></li>")
             : [];
         List<ReportSection> details = [.. document.ListDetails(), .. document.KnownBugs];
+        var next = document.PortableAcceptances.Select(one =>
+            Element("p", "summary", one.Advice) + (one.Command is null ? "" : FormatCommand([one.Command])));
+        var promises = folder is null ? ""
+            : $"<a href=\"{PromiseReport.PageName}\">Every promise, with its evidence</a>";
         return Frame(document, $"""
+            <div id="next">{string.Concat(next)}</div>
             <ul id="index">{string.Concat(index)}</ul>
             {string.Join('\n', problems.Select(section => Format(section, "")))}
+            {(document.Worse is { IsEmpty: false } worse ? Format(worse, "") : "")}
             <div id="brief">{string.Concat(document.Summaries.Select(line => Element("p", "summary", line)))}
             {(document.KnownLine is { } known ? $"<p><a href=\"#known-list\">{Escape(known)}</a></p>" : "")}</div>
-            {(document.IsAboutRelease ? FormatOverview(document, details, "") : "")}
+            {(document.IsAboutRelease ? FormatOverview(document, details, "", promises) : "")}
             {string.Join('\n', details.Select(section => Format(section, "")))}
             """);
     }
@@ -34,7 +41,8 @@ internal static class CampaignPage
     /// <summary>Renders a companion page with the build overview and the given sections.</summary>
     public static string Format(CampaignDocument document, List<ReportSection> sections) => Frame(
         document,
-        FormatOverview(document, sections, Name) + string.Join('\n', sections.Select(one => Format(one, Name))));
+        FormatOverview(document, sections, Name, $"<a href=\"{Name}\">The campaign's report</a>")
+        + string.Join('\n', sections.Select(one => Format(one, Name))));
 
     /// <summary>Renders the page of one failure outside a campaign.</summary>
     public static string Format(ReportItem failure, string build) => Frame($"Failed: {failure.Text}", $"""
@@ -73,7 +81,9 @@ internal static class CampaignPage
             """);
     }
 
-    private static string FormatOverview(CampaignDocument document, List<ReportSection> sections, string page)
+    /// <param name="otherPage">The link to the campaign's other page, as HTML.</param>
+    private static string FormatOverview(
+        CampaignDocument document, List<ReportSection> sections, string page, string otherPage)
     {
         var marks = document.Promises.Select(row => $"<i class=\"{PromiseSections.ChooseTone(row)}\"></i>");
         var counts = document.Promises.GroupBy(row => row.Label, StringComparer.Ordinal).Select(same =>
@@ -84,7 +94,7 @@ internal static class CampaignPage
             {Format(document.Harms, page)}
             <div class="overview">{Format(document.Tested, page)}{Format(document.Disk, page)}</div>
             <section id="tally"><h2>The design's {document.Promises.Length} promises</h2>
-            <div aria-hidden="true">{string.Concat(marks)}</div><p>{string.Join(' ', counts)}</p></section>
+            <div aria-hidden="true">{string.Concat(marks)}</div><p>{string.Join(' ', counts)} {otherPage}</p></section>
             <nav aria-label="Sections">{string.Join(' ', links)}</nav>
             <p class="signature"><span>Decision</span><span>Name and signature</span><span>Date</span></p>
             """;

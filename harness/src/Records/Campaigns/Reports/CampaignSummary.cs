@@ -15,12 +15,15 @@ internal static class CampaignSummary
         var hasBuild = !result.Campaign.Tested.Subjects.IsEmpty;
         if (hasBuild)
             lines.Add($"{document.Question} {document.Answer.Title}. {document.Answer.Reason}".TrimEnd());
+        lines.AddRange(document.PortableAcceptances.Select(one => $"{one.Advice} {one.Command}".TrimEnd()));
         foreach (var (index, item) in document.Problems.Index())
         {
             var title = item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{item.Label}: {item.Text}";
             lines.AddRange(["", .. ItemText.FormatWhole(title, item)]);
         }
 
+        if (document.Worse is { IsEmpty: false } worse)
+            lines.AddRange(Format(worse));
         if (hasBuild)
             lines.AddRange(Format(document.Tested));
         if (hasBuild && document is { IsAboutRelease: true, Harms: var harms })

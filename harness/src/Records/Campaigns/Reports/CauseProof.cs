@@ -8,11 +8,14 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <summary>Gives a run's cause the parts of a failure. It reads only the verdict, since a merge has no runs.</summary>
 internal static class CauseProof
 {
+    /// <summary>The most characters of a proof in a page. A node's message can be of any length.</summary>
+    private const int MaxWhole = 10_000;
+
     public static ReportItem Describe(Cause cause) => ReportItem.Problem(Verdict.Invalid, ShortText.Of(cause.What)) with
     {
         Urgency = CauseIdentity.IsCovered(cause) ? Urgency.Expected : Rank(HarmOrder.HarmOf(cause, [])),
         Steps = cause.After is { } after ? [$"after {ShortText.Of(after)}"] : [],
-        Contrast = new(cause.Expected, ShortText.Of(cause.Proof ?? cause.First.Message)),
+        Contrast = Compare(cause.Expected, cause.Proof ?? cause.First.Message),
         Evidence = [.. ListEvidence(cause).Select(ShortText.Of)],
         WrongCommands = FindWrongCommand(cause) is { } command ? [command] : [],
     };
@@ -23,6 +26,12 @@ internal static class CauseProof
         Harm.StopsNodes => Urgency.Outage,
         _ => Urgency.Reply,
     };
+
+    private static Contrast Compare(string? expected, string proof)
+    {
+        var (brief, whole) = (ShortText.OfProof(proof), TextLayout.Clip(proof, MaxWhole));
+        return new(expected, brief) { Whole = whole.Length > brief.Length ? whole : null };
+    }
 
     private static IEnumerable<string> ListEvidence(Cause cause)
     {

@@ -12,6 +12,9 @@ internal static class ItemHtml
     /// <summary>The most lines to copy that are shown without a click.</summary>
     private const int MaxOpenLines = 3;
 
+    /// <summary>The assumed width of a field, for browsers that cannot fit its height to its text.</summary>
+    private const int Columns = 100;
+
     /// <param name="page">The page that known-issue links point to; empty for the current one.</param>
     public static string Format(ReportItem item, string page) =>
         (item.Id is null ? "<li>" : $"<li id=\"{Escape(item.Id)}\">")
@@ -21,19 +24,28 @@ internal static class ItemHtml
         + "</p>"
         + (item.Diagram is null ? Block("steps", item.Steps) : Format(item.Diagram))
         + (item.Contrast is null ? "" : Format(item.Contrast))
+        + (item.Contrast?.Whole is { } whole ? Fold("The whole message", Block("whole", [whole])) : "")
         + Element("p", "meaning", item.Meaning)
         + Block("evidence", item.Evidence)
         + Element("p", "note", item.Files is null ? null : $"Logs and disks: {item.Files}")
-        + string.Concat(item.Notes.Select(note => $"<p class=\"note\">{Link(note, item, page)}</p>"))
-        + Element("pre", "command", item.Command)
+        + (item.RunLink is null ? "" : $"<p class=\"note\"><a href=\"{Escape(item.RunLink)}\">The run's report</a></p>")
+        + string.Concat(item.Notes.Select(note => note.Split(' ', 2) is ["list:" or "requests:", var command]
+            ? Element("p", "note", note[..^command.Length]) + FormatCommand([command])
+            : $"<p class=\"note\">{Link(note, item, page)}</p>"))
+        + (item.Command is null ? "" : FormatCommand([item.Command]))
         + FormatSymptoms(item, page)
         + string.Concat(item.ListRemedies().Select(remedy => remedy.Lines.Count > MaxOpenLines
-            ? Fold(remedy.Advice, Block("command", remedy.Lines))
-            : Element("p", "note", $"{remedy.Advice}:") + Block("command", remedy.Lines)))
+            ? Fold(remedy.Advice, FormatCommand(remedy.Lines))
+            : Element("p", "note", $"{remedy.Advice}:") + FormatCommand(remedy.Lines)))
         + "</div></li>";
 
     public static string Element(string tag, string classes, string? text) =>
         string.IsNullOrEmpty(text) ? "" : $"<{tag} class=\"{classes}\">{Escape(text)}</{tag}>";
+
+    /// <summary>Renders lines to copy as a field, which a keyboard can reach and select without a script.</summary>
+    public static string FormatCommand(IReadOnlyCollection<string> lines) =>
+        $"<textarea class=\"command\" aria-label=\"Text to copy\" rows=\"{lines.Sum(one => 1 + one.Length / Columns)}\""
+        + $" readonly>{string.Join('\n', lines.Select(Escape))}</textarea>";
 
     public static string Escape(string text) => WebUtility.HtmlEncode(PrintableText.Of(text));
 

@@ -25,7 +25,10 @@ internal static class MarkdownSummary
         [
             $"## {document.Question} {document.Answer.Title}",
             Escape($"{result.Campaign.Name}: {document.Headline} {document.Answer.Reason}".TrimEnd()),
+            .. document.PortableAcceptances.Select(one =>
+                Escape(one.Advice) + (one.Command is null ? "" : $"\n\n    {PrintableText.Of(one.Command)}")),
             .. document.ListProblems().Select(Format),
+            .. document.Worse is { IsEmpty: false } worse ? [Format(worse)] : (string[])[],
             .. document.Summaries.Select(Escape),
             $"Tested: {Escape(result.Campaign.Tested.Build)}."
                 + (document.KnownLine is { } known ? $" {Escape(known)}; see `{CampaignPage.Name}`." : ""),

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
-using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -22,7 +21,7 @@ internal static class PromiseReport
             select item with
             {
                 Notes = row.IsKept ? item.Notes.Add(string.Join("; ", counts)) : item.Notes,
-                Link = FindLink(row.Runs.FirstOrDefault(), folder),
+                Link = RunLinks.Find(row.Runs.FirstOrDefault()?.Entry.Folder, folder),
             };
         return CampaignPage.Format(
             document, [new("promises", "Every promise, with its evidence", [.. items]), PromiseSections.Unchecked]);
@@ -52,12 +51,4 @@ internal static class PromiseReport
         Run = row.Runs.FirstOrDefault()?.Run.Id,
         row.Runs.FirstOrDefault()?.Entry.Folder,
     });
-
-    /// <summary>
-    /// Returns a relative link to a run's report, or null if it is absent, as in a shard merged without its runs.
-    /// </summary>
-    private static string? FindLink(CampaignOutcome? run, string folder) =>
-        run?.Entry.Folder is { } place && new RunFolder(place).Report is var report && File.Exists(report)
-            ? string.Join('/', Path.GetRelativePath(folder, report).Split('/').Select(Uri.EscapeDataString))
-            : null;
 }

@@ -31,10 +31,8 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
         return new(names.Suite, [new(names.Case, Twins.Verdict, text) { Details = details }])
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
-            Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}."
-                : Twins.FormatApproveCommand() is { } command
-                    ? $"If the changes are intended, run this on the result or its downloaded artifact: {command}"
-                    : null,
+            Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
+            Acceptance = AdviseApproval(),
             Problems = Twins.Verdict == Verdict.Unknown ? [ReportItem.Problem(Verdict.Unknown, text)] : items[true],
             Sections = TwinSections.List(Twins, items[false], names.Title, lead),
             Fields = [(names.Suite, Twins)],
@@ -48,4 +46,13 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             : later;
 
     public IStageResult CopyFiles(string folder) => new AnswersResult(Twins.CopyReproductions(folder));
+
+    private (string Advice, string? Command)? AdviseApproval()
+    {
+        if (Twins is not { Verdict: Verdict.Invalid, Baseline: not TwinReport.Clear } || Twins.FindBroken() is not null)
+            return null;
+        return Twins.FormatApproveCommand() is { } command
+            ? ("If the changes are intended, run this on the result or its downloaded artifact:", command)
+            : ("An earlier release wrote this result. If the changes are intended, compare again, then approve.", null);
+    }
 }

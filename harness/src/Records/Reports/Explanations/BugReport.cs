@@ -2,13 +2,15 @@ using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 /// <summary>
-/// Formats a run as a ready-to-file Markdown bug report: the build, each cause's expected and observed behaviour with
-/// evidence, and reproduction steps.
+/// Formats a run as a ready-to-file Markdown bug report: the build, each new cause's expected and observed behaviour
+/// with evidence, and reproduction steps.
 /// </summary>
 internal static class BugReport
 {
@@ -19,9 +21,13 @@ internal static class BugReport
     private const int MaxListed = 20;
 
     /// <param name="verdict">The run's verdict, with at least one cause.</param>
-    public static string Of(StoredRun run, RunVerdict verdict)
+    /// <param name="campaign">The folder of the run's campaign, which may have its request files.</param>
+    public static string Of(StoredRun run, RunVerdict verdict, string? campaign = null)
     {
-        var causes = verdict.Causes.OrderBy(CauseSection.IsCovered).ToList();
+        // Known bugs are only named, unless the run has nothing else, or a comparison blames the build for them.
+        var blamed = StoredOutcome.ReadBlamedIssues(run.Folder);
+        var isNew = verdict.Causes.ToLookup(cause => !CauseSection.IsCovered(cause) || blamed.Contains(cause.Known));
+        var causes = isNew[isNew.Contains(true)].ToList();
         var text = new StringBuilder();
         if (verdict.Verdict == Verdict.Invalid)
         {
@@ -50,7 +56,14 @@ internal static class BugReport
             text.Paragraph(string.Join('\n', causes.Skip(shown).Take(MaxListed).Select(cause => $"- {Title(run, cause)}")));
         }
 
-        ReproductionChapter.Append(text, run, causes[0]);
+        ReproductionChapter.Append(text, run, causes[..shown], campaign);
+        if (isNew.Count > 1)
+        {
+            var ids = isNew[false].Select(cause => IssueReference.Parse(cause.Known!).Id);
+            var list = TextLayout.Shorten(string.Join(", ", ids.Distinct(StringComparer.Ordinal)), MaxTitle);
+            text.Paragraph($"The run also showed these known issues: {Markdown.Text(list)}.");
+        }
+
         return text.ToString();
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports.Html;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
@@ -69,6 +70,15 @@ internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause caus
         }
 
         var calls = ProvingCall.All(run.History, finding);
+        if (finding.Wrong is { } wrong
+            && calls.Find(call => call.Invocation.Index == wrong.Operation || call.Completion?.Index == wrong.Operation)
+                is { } holder
+            && OperationQuote.Create(holder.Value, wrong) is { Count: > 1 } quote)
+        {
+            text.Paragraph($"The wrong request is number {quote.Number} of {quote.Count} in `#{wrong.Operation}`: "
+                + Escape($"{quote.Request} -> {quote.Reply}"));
+        }
+
         if (calls.Count > 0)
         {
             var shown = ProvingCall.Choose(run.History, finding, MaxCalls);

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -14,9 +15,41 @@ internal static class ReproductionChapter
 {
     private const int MaxFaultSteps = 20;
 
-    public static void Append(StringBuilder text, StoredRun run, Cause cause)
+    /// <summary>The most bytes of a request file that is quoted. A shrunk one has a few lines.</summary>
+    private const int MaxRequests = 4_000;
+
+    /// <summary>Quotes each cause's shortest requests, and the run's plan if any cause has none.</summary>
+    /// <param name="campaign">The folder of the run's campaign, if any.</param>
+    public static void Append(StringBuilder text, StoredRun run, List<Cause> causes, string? campaign)
     {
         text.Paragraph("## Steps to reproduce");
+        var left = new List<Cause>();
+        foreach (var (index, cause) in causes.Index())
+        {
+            var file = ((string[])[run.Folder.Root, campaign ?? run.Folder.Root])
+                .Select(folder => new FileInfo(CauseRequests.Locate(folder, cause)))
+                .FirstOrDefault(one => one is { Exists: true, LinkTarget: null, Length: <= MaxRequests });
+            if (file is not null && text.Length + MaxRequests < BugReport.MaxLength * 3 / 4)
+                AppendRequests(text, run, file, causes.Count > 1 ? $"cause {index + 1}" : "it");
+            else
+                left.Add(cause);
+        }
+
+        if (left is [var first, ..])
+            AppendPlan(text, run, first);
+    }
+
+    private static void AppendRequests(StringBuilder text, StoredRun run, FileInfo file, string cause)
+    {
+        text.Paragraph($"These requests show {cause}. Save them as {Markdown.Code(file.Name)}:");
+        text.Paragraph(Markdown.Block(File.ReadLines(file.FullName)));
+        text.Paragraph(Markdown.Block(
+            [ShellWords.Join(["elastickv-jepsen", "repro", file.Name, .. NameNode(RunSubject.In(run.Timeline))])],
+            "sh"));
+    }
+
+    private static void AppendPlan(StringBuilder text, StoredRun run, Cause cause)
+    {
         text.Paragraph(string.Join('\n', ListSteps(run, cause).Select((step, place) => $"{place + 1}. {step}")));
 
         var plan = ReadPlan(run);
@@ -31,14 +64,16 @@ internal static class ReproductionChapter
             text.Paragraph("The plan is too long to quote. Attach `plan.json` from the run's folder.");
     }
 
+    private static string[] NameNode(RunSubject? subject) => subject switch
+    {
+        { IsNamed: false } => ["--driver", subject.Driver],
+        { Driver: RunSubject.DockerDriver } => ["--image", subject.Node],
+        _ => ["--node-binary", $"./{Path.GetFileName(subject?.Node ?? "elastickv")}"],
+    };
+
     private static string FormatCommand(RunSubject? subject)
     {
-        string[] node = subject switch
-        {
-            { IsNamed: false } => ["--driver", subject.Driver],
-            { Driver: RunSubject.DockerDriver } => ["--image", subject.Node],
-            _ => ["--node-binary", $"./{Path.GetFileName(subject?.Node ?? "elastickv")}"],
-        };
+        var node = NameNode(subject);
         string[] client = subject?.Client is { } name ? ["--client", name] : [];
         var known = subject is null ? [] : ReplayCommand.KnownIssueOptions(subject);
         return PortableCommand.Format(

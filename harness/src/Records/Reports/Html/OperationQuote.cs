@@ -1,39 +1,27 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>Chooses the part of a long operation that a report shows first.</summary>
-internal static class OperationQuote
+/// <summary>The request that a checker found wrong, with its reply, as a report shows it.</summary>
+/// <param name="Number">Its place in the operation, from 1.</param>
+/// <param name="Count">The number of requests in the operation.</param>
+/// <param name="Expected">The correct reply, if the finding's message has only a part of it.</param>
+internal sealed record OperationQuote(int Number, int Count, string Request, string Reply, string? Expected)
 {
-    private const int LongestWhole = 200, LongestPart = 400;
+    private const int MaxRequest = 400, MaxReply = 10_000;
 
-    /// <summary>
-    /// Returns the command of a sequence that a finding is about, with its reply, or else the value's beginning.
-    /// Returns null for a value that is short enough.
-    /// </summary>
-    /// <remarks>
-    /// A finding cites whole operations, so its message must tell. That quotes the wrong command first, maybe
-    /// shortened, and then its reply.
-    /// </remarks>
-    public static string? Find(OperationValue value, string message)
-    {
-        var whole = value.ToString();
-        if (whole.Length <= LongestWhole)
-            return null;
-        var (said, steps) = (Unquote(message), value.Items ?? []);
-        var quoted =
-            from step in steps.Index()
-            where step.Item is { Count: > 1 } && step.Item[0].Text is { Length: > 1 }
-            let request = string.Join(' ', step.Item.Items!.Value[..^1])
-            let reply = step.Item[step.Item.Count - 1].ToString()
-            let at = said.IndexOf($"{step.Item[0].Text} ", StringComparison.Ordinal)
-            where at >= 0
-            orderby at, said.AsSpan(at).CommonPrefixLength(Unquote($"{request} returned {reply}")) descending
-            select $"{step.Index + 1} of {steps.Length}: {Clip(request, LongestPart)} → {Clip(reply, LongestPart)}";
-        return quoted.FirstOrDefault() ?? Clip(whole, LongestWhole);
-    }
+    /// <summary>The index of its operation in the report's list.</summary>
+    public int Call { get; init; }
 
-    private static string Unquote(string text) => text.Replace("\"", "", StringComparison.Ordinal);
-
-    private static string Clip(string text, int length) => text.Length > length ? $"{text[..length]}…" : text;
+    /// <summary>Returns null if the operation has no such request, as after an edit of the history.</summary>
+    public static OperationQuote? Create(OperationValue operation, WrongRequest wrong) =>
+        operation.Items is { } steps && steps.ElementAtOrDefault(wrong.Position).Items is [_, .., var reply] words
+            ? new(
+                wrong.Position + 1,
+                steps.Length,
+                TextLayout.Clip(string.Join(' ', words[..^1]), MaxRequest),
+                TextLayout.Shorten(CallText.InFull(reply), MaxReply),
+                wrong.Expected)
+            : null;
 }

@@ -20,6 +20,9 @@ internal sealed record PageCause(
 
     public IssueReference? Issue { get; init; }
 
+    /// <summary>The summary of the known issue that covers the cause, since <c>What</c> is only a symptom.</summary>
+    public string? Summary { get; init; }
+
     /// <summary>The evidence that the known issue explained; null if it matched by symptom only.</summary>
     public string? Explained { get; init; }
 
@@ -39,6 +42,9 @@ internal sealed record PageCause(
     {
         Identity = CauseIdentity.Of(cause).Key,
         Issue = cause.Known is { } known ? IssueReference.Parse(known, issues) : null,
+        Summary = CauseIdentity.IsCovered(cause)
+            ? issues.FirstOrDefault(issue => IssueReference.Names(cause.Known, issue))?.Summary
+            : null,
         Explained = cause.Explained,
         NotAccepted = cause.NotAccepted,
         Stacks = cause.Stacks.SelectMany(stack => stack.FormatLines()),

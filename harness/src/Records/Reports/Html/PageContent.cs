@@ -34,7 +34,7 @@ internal sealed record PageContent
     /// <summary>The summary lines that describe the run's settings.</summary>
     public required IEnumerable<string> About { get; init; }
 
-    public required IEnumerable<string> Replay { get; init; }
+    public required IEnumerable<string[]> Replay { get; init; }
 
     /// <summary>The table of user data readable on a stolen disk.</summary>
     public IEnumerable<IEnumerable<string>> Readable { get; init; } = [];
@@ -97,7 +97,7 @@ internal sealed record PageContent
             Build = run.Tested.Build + (run.Subject.RecordedOn is null ? "" : ", not the recorded build"),
             Warning = run.Tested.Warning,
             About = RunSection.Lines(run),
-            Replay = ReplaySection.Lines(run),
+            Replay = ReplaySection.List(run).Select(one => (string[])[one.Purpose, one.Command]),
             Readable = ReadableSection.Rows(verdict).Select(row => row.AsEnumerable()),
             Requests = RequestSection.Rows(verdict),
             Shares = ShareSection.Rows(verdict),

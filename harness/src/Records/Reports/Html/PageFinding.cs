@@ -41,8 +41,8 @@ internal sealed record PageFinding
     /// <summary>The indexes, in the report's operation list, of the supporting operations.</summary>
     public required IReadOnlyList<int> Calls { get; init; }
 
-    /// <summary>For each of the <see cref="Calls"/> that is long, the part that is shown first.</summary>
-    public IReadOnlyList<string?> Quotes { get; init; } = [];
+    /// <summary>The wrong request, if the checker named one.</summary>
+    public OperationQuote? Wrong { get; init; }
 
     /// <summary>The bytes around the finding's disk offset.</summary>
     public DiskExcerpt? Bytes { get; init; }
@@ -63,7 +63,10 @@ internal sealed record PageFinding
             Offset = finding.Offset,
             At = finding.Time is { } time ? PageContent.Seconds(time) : null,
             Calls = cited,
-            Quotes = cited.ConvertAll(place => OperationQuote.Find(calls[place].Value, finding.Message)),
+            Wrong = finding.Wrong is { } wrong && calls.PlaceOf(wrong.Operation) is { } place
+                && OperationQuote.Create(calls[place].Value, wrong) is { } quote
+                    ? quote with { Call = place }
+                    : null,
             Bytes = places.Around(finding),
         };
     }

@@ -19,3 +19,10 @@ export const failure = error => element("p", { class: "empty", role: "alert" }, 
 
 /** The address of a file of a run. */
 export const fileOf = (run, path) => `/runs/${run}/${path.split("/").map(encodeURIComponent).join("/")}`;
+
+/**
+ * The address of a cause's first finding in its run's report.
+ * @param {string} run
+ * @param {{ first: number }} cause
+ */
+export const proofOf = (run, cause) => `${fileOf(run, "report.html")}#finding=${cause.first + 1}`;

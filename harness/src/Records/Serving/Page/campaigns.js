@@ -13,11 +13,13 @@ export async function showCampaigns() {
 
 function chapter({ id, name, shard, started, isOver, runs, result }) {
   const counts = Map.groupBy(runs, run => run.outcome ?? "unjudged");
-  const told = ["invalid", "unknown", "valid", "unjudged"].filter(verdict => counts.has(verdict)).map(verdict => `${counts.get(verdict).length} ${verdictName(verdict).toLowerCase()}`);
+  const told = ["invalid", "unknown", "valid", "unjudged"].filter(verdict => counts.has(verdict))
+    .map(verdict => `${counts.get(verdict).length} ${verdictName(verdict).toLowerCase()}`);
+  // A finished campaign's headline counts its runs, and unlike the marks it counts a repeated run once.
+  const progress = ` · ${plural(runs.length, "run")}${told.length > 0 ? `: ${told.join(", ")}` : ""}`;
   return element("section", null,
-    element("h2", null, name, shard !== "1/1" && `, shard ${shard}`),
-    element("p", { class: "soft" }, `${moment(started)} · ${plural(runs.length, "run")}`,
-      told.length > 0 && !(isOver && result) && `: ${told.join(", ")}`,
+    element("h2", null, name, !["", "1/1"].includes(shard) && `, shard ${shard}`),
+    element("p", { class: "soft" }, moment(started), !(isOver && result) && progress,
       !isOver && " · unfinished; repeat its command to resume it"),
     result && conclusion(id, result),
     element("table", null, [...Map.groupBy(runs, subject)].map(([what, attempts]) => element("tr", null,

@@ -1,36 +1,79 @@
-import { ask } from "./ask.js";
+import { ask, proofOf } from "./ask.js";
 import { element } from "./element.js";
 import { facts, plural, short, verdictName } from "./text.js";
 
 /** A difference of less than this part is noise. */
 const Noise = 0.1;
 
+/** The settings that have a row among the facts. */
+const Facts = ["defect", "workload", "nodes", "concurrency", "rate", "time-limit"];
+
 /** Two runs beside each other; what differs is marked. */
 export async function comparison(one, other, closeButton) {
-  const [speeds, others] = await Promise.all([one, other].map(run => ask(`/api/speeds/${run.id}`)));
-  const causes = pairs(...[one, other].map(causesOf), "identity");
-  const [left, right] = [one, other].map(run => ({ build: run.subject?.node ?? run.card?.build, ...facts(run.plan, run.card) }));
+  const runs = [one, other];
+  const [speeds, others] = await Promise.all(runs.map(run => ask(`/api/speeds/${run.id}`)));
+  const causes = pairs(...runs.map(causesOf), "identity").map(([, ...both]) => both)
+    .toSorted((first, second) => rank(first) - rank(second));
+  const [left, right] = runs.map(run => ({ build: run.subject.node ?? run.card?.build, ...facts(run.plan, run.card) }));
+  const heads = [" ", ...runs.map(({ id }) => element("a", { href: `#${new URLSearchParams({ run: id })}` }, id))];
   return [
     element("div", { class: "top" }, element("h2", null, "Two runs"), closeButton),
-    table([" ", ...[one, other].map(run => run.id)],
-      row("verdict", ...[one, other].map(run => verdictName(run.card?.outcome))),
-      Object.keys(left).filter(name => left[name] || right[name]).map(name => row(name, left[name] || "–", right[name] || "–"))),
-    causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(([, a, b]) => row((a ?? b).title, a?.told ?? "–", b?.told ?? "–")))],
+    table(heads, row("verdict", ...runs.map(run => verdictName(run.card?.outcome)))),
+    causes.length > 0 && [element("h3", null, "Causes"), table([], causes.map(causeRow))],
+    element("h3", null, "Builds and settings"),
+    table([],
+      Object.keys(left).filter(name => left[name] || right[name])
+        .map(name => row(name, left[name] || "–", right[name] || "–")),
+      settingRows(...runs.map(settingsOf))),
     element("h3", null, "Checkers"),
-    table([], pairs(one.verdict?.results, other.verdict?.results, "checker").map(([name, a, b]) => row(name, ...[a, b].map(result => result ? result.verdict : "–")))),
+    table([], pairs(one.verdict?.results, other.verdict?.results, "checker")
+      .map(([name, ...results]) => row(name, ...results.map(result => result ? result.verdict : "–")))),
     element("h3", null, "Throughput and p99 latency by phase"),
     table([], pairs(speeds?.map(named), others?.map(named), "name").map(([name, a, b]) => speedRow(name, a, b))),
   ];
 }
 
 /** A run's causes, one for each identity, with the number of its violations and whether it is new. */
-function causesOf({ outcome }) {
+function causesOf({ id, outcome }) {
   const all = outcome?.newCauses.concat(outcome.knownCauses) ?? [];
-  return [...Map.groupBy(all, cause => cause.identity)].map(([identity, same]) => ({
-    identity,
-    title: same[0].issue ? `${same[0].issue.id}: ${same[0].what}` : same[0].what,
-    told: `${outcome.newCauses.includes(same[0]) ? "new" : "known"}, ${plural(same.reduce((sum, cause) => sum + cause.violations, 0), "violation")}`,
-  }));
+  return [...Map.groupBy(all, cause => cause.identity)].map(([identity, same]) => {
+    const [first] = same, isNew = outcome.newCauses.includes(first);
+    const violations = plural(same.reduce((sum, cause) => sum + cause.violations, 0), "violation");
+    return {
+      identity, isNew,
+      title: first.issue ? `${first.issue.id}: ${first.summary ?? first.what}` : first.what,
+      told: `${isNew ? "new" : "known"}, ${violations}`,
+      proof: proofOf(id, first),
+    };
+  });
+}
+
+/** New causes come first. Among equals, those of only one run precede those of both. */
+const rank = both => (both.some(cause => cause?.isNew) ? 0 : 2) + (both.every(Boolean) ? 1 : 0);
+
+function causeRow(both) {
+  const [one, other] = both, isNew = both.some(cause => cause?.isNew);
+  const link = cause => element("a", { href: cause.proof, target: "_blank", title: "Open the proof" }, cause.told);
+  return element("tr", { class: isNew ? "new" : one?.told !== other?.told && "differs" },
+    element("th", null, (one ?? other).title), both.map(cause => element("td", null, cause ? link(cause) : "–")));
+}
+
+/** The plan's settings, with the arguments and variables that the nodes really got. */
+const settingsOf = ({ plan, subject }) => ({
+  ...plan.settings,
+  ...subject.arguments?.length > 0 && { "node-args": subject.arguments },
+  ...subject.variables?.length > 0 && { "node-env": subject.variables },
+});
+
+/** One row for each setting that differs. Of a list of records, it shows only those that the other run lacks. */
+function settingRows(one, other) {
+  const text = value => typeof value === "object" ? JSON.stringify(value) : String(value);
+  const cell = (value, rival) => [value ?? []].flat()
+    .filter(item => typeof item !== "object" || ![rival].flat().map(text).includes(text(item)))
+    .map(text).join(" ") || "–";
+  return Object.keys({ ...one, ...other })
+    .filter(name => !Facts.includes(name) && text(one[name]) !== text(other[name]))
+    .map(name => row(name, cell(one[name], other[name]), cell(other[name], one[name])));
 }
 
 const named = speed => ({ ...speed, name: `${speed.phase} ${speed.function}` });

@@ -1,26 +1,15 @@
 import { element, place } from "./element.js";
+import { parseSearch } from "./search.js";
 import { show, state, watch } from "./state.js";
-import { grouped, moment, newCauses, plural, verdictName } from "./text.js";
+import { grouped, newCauses, plural, verdictName } from "./text.js";
 
 const Verdicts = ["valid", "invalid", "unknown", "unjudged"];
 
 export const verdictOf = run => run.outcome ?? "unjudged";
 
-const texts = new WeakMap();
-
-/** Everything about a run that can be looked for. */
-function textOf(run) {
-  if (!texts.has(run)) {
-    const causes = run.causes.flatMap(cause =>
-      [cause.what, cause.mechanism, cause.signature, cause.identity, ...cause.nodes]);
-    texts.set(run, [run.id, `seed ${run.seed}`, run.workload, run.scenario, run.defect, run.build, moment(run.started), ...causes].filter(Boolean).join(" ").toLowerCase());
-  }
-  return texts.get(run);
-}
-
 let found = {};
 
-/** The runs that the filters leave: those with the cause that the text names exactly, or else with every word of it. */
+/** The runs that the filters leave. */
 export function shownRuns() {
   const { runs, text, hide, only } = state;
   if (found.runs !== runs || found.text !== text || found.hide !== hide || found.only !== only)
@@ -29,15 +18,13 @@ export function shownRuns() {
 }
 
 function find() {
-  const words = state.text.toLowerCase().split(/\s+/).filter(Boolean), hidden = state.hide.split(" ");
-  const hasCause = run => run.causes.some(cause => cause.identity === state.text);
-  const matches = state.runs.some(hasCause) ? hasCause : run => words.every(word => textOf(run).includes(word));
+  const matches = parseSearch(state.text, state.runs), hidden = state.hide.split(" ");
   return state.runs.filter(run => !hidden.includes(verdictOf(run)) && matches(run)
     && (state.only !== "new" || newCauses(run).length > 0));
 }
 
 export function buildFilters() {
-  const input = element("input", { type: "search", id: "text", placeholder: "Cause, known issue, node, seed, name…", "aria-label": "Search runs", oninput: event => show({ text: event.target.value }) });
+  const input = element("input", { type: "search", id: "text", placeholder: "Cause, issue, fault, commit, seed 1…", "aria-label": "Search runs", oninput: event => show({ text: event.target.value }) });
   const buttons = Verdicts.map(verdict => element("button", { type: "button", "data-verdict": verdict, onclick: () => toggle(verdict) }));
   const onlyNew = element("input",
     { type: "checkbox", id: "only-new", onchange: () => show({ only: onlyNew.checked ? "new" : "" }) });

@@ -1,7 +1,7 @@
 import { ask, failure } from "./ask.js";
 import { showCampaigns } from "./campaigns.js";
 import { firstTheme, setTheme, toggleTheme } from "./colours.js";
-import { showDetails } from "./details.js";
+import { refreshDetails, showDetails } from "./details.js";
 import { element, place } from "./element.js";
 import { buildFilters } from "./narrow.js";
 import { followKeys } from "./keys.js";
@@ -25,6 +25,8 @@ watch(change => {
     showView();
   if (Object.hasOwn(change, "run") || Object.hasOwn(change, "with"))
     showDetails();
+  else if (Object.hasOwn(change, "runs"))
+    refreshDetails();
 });
 showView();
 const [store] = await Promise.all([ask("/api/store"), refresh()]);
@@ -56,5 +58,8 @@ function showView() {
   for (const view of Object.keys(Views))
     document.getElementById(view || "runs").hidden = view !== state.view;
   const { view } = state;
+  // Drawing the links anew has dropped the focus, and the arrow keys scroll only what has it.
+  if (view && document.activeElement === document.body)
+    document.getElementById(view).focus();
   Views[view].draw?.().catch(error => place(view, failure(error)));
 }

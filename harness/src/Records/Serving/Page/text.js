@@ -23,7 +23,8 @@ export function day(text) {
   return `${time.getDate()} ${Months[time.getMonth()]} ${time.getFullYear()}`;
 }
 
-export const verdictName = verdict => ({ valid: "Valid", invalid: "Invalid", unknown: "Unknown" })[verdict] ?? "No verdict";
+export const verdictName = verdict =>
+  ({ valid: "Valid", invalid: "Invalid", unknown: "Unknown", untested: "Not tested" })[verdict] ?? "No verdict";
 
 /** The violations of a run that no known issue covers. */
 export const newCauses = run => run.verdict === "invalid" ? run.causes.filter(cause => !cause.knownIssue) : [];
@@ -41,13 +42,14 @@ export function outcomeName(run) {
 /** At most three digits that say something. */
 export const short = number => number === null || number === undefined ? "–" : number >= 100 ? grouped(Math.round(number)) : Number(number.toPrecision(3)).toString();
 
-export function facts({ seed, settings, scenario, steps }, card) {
+export function facts({ seed, settings = {}, scenario, steps }, card) {
   const faults = new Set((steps ?? []).map(step => step.fault?.kind).filter(Boolean));
   return {
-    started: card && moment(card.started), seed: String(card?.seed ?? seed), scenario: scenario?.name,
+    started: card && moment(card.started), seed: String(card?.seed ?? seed ?? ""), scenario: scenario?.name,
     defect: settings.defect, workload: settings.workload,
     nodes: settings.nodes,
-    load: `${settings.concurrency} clients, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`,
-    faults: [...faults].join(", ") || "none",
+    load: settings.concurrency
+      && `${plural(settings.concurrency, "client")}, up to ${settings.rate} operations a second, ${settings["time-limit"]} s`,
+    faults: [...faults].join(", ") || (steps && "none"),
   };
 }

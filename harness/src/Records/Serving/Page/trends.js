@@ -17,8 +17,8 @@ export async function showTrends() {
   place("trends", element("div", { class: "columns" },
     trends.missing && element("p", { class: "unknown", id: "missing" }, trends.missing),
     chapter("Causes", "New causes first, each from its first occurrence to its last.", causes(trends)),
-    chapter("Verdicts", `${plural(trends.runs.length, "run")} since ${day(trends.runs[0].started)}, newest on the right. A scenario is flaky if its verdict changes while the node does not.`, kinds(trends)),
-    chapter("Performance by phase", "One point for each commit of the node, newest on the right. Latencies are medians over its runs.", speeds(trends))));
+    chapter("Verdicts", `${plural(trends.runs.length, "run")} since ${day(trends.runs[0].started)}, newest on the right. A scenario is flaky if its verdict changes while the build does not.`, kinds(trends)),
+    chapter("Performance by phase", "One point for each build, newest on the right. Latencies are medians over its runs.", speeds(trends))));
 }
 
 const chapter = (name, note, content) => element("section", null, element("h2", null, name), element("p", { class: "soft" }, note), content);
@@ -73,13 +73,29 @@ const Measures = [
   ["p99, ms", speed => speed.percentile99],
 ];
 
-function speeds({ speeds }) {
-  const commits = [...new Set(speeds.map(speed => speed.commit))], rows = Map.groupBy(speeds, speed => `${speed.phase} ${speed.function}`);
-  return element("table", { class: "speeds" },
-    element("tr", null, element("th", null, plural(commits.length, "commit")), Measures.map(([name]) => element("th", { colspan: 2 }, name))),
-    [...rows].map(([name, measured]) => element("tr", null, element("th", { scope: "row" }, name), Measures.map(([what, of]) => {
-      const numbers = commits.map(commit => measured.find(speed => speed.commit === commit)).map(speed => speed ? of(speed) : null);
-      return [element("td", { class: "number", title: commits.map((commit, at) => `${commit?.slice(0, 10) ?? "unknown"}: ${short(numbers[at])}`).join("\n") }, short(numbers.findLast(number => number !== null))), element("td", null, line(numbers, `${name}, ${what}`))];
-    }))));
-}
+/** One table for each program, because a line across two programs shows no trend. */
+const speeds = ({ speeds }) => [...Map.groupBy(speeds, speed => speed.build.program)]
+  .map(([program, measured]) => speedTable(program || "unrecorded program", measured));
 
+/**
+ * @param {string} program
+ * @param {{ build: { label: string }, phase: string, function: string }[]} speeds
+ */
+function speedTable(program, speeds) {
+  const keyOf = speed => JSON.stringify(speed.build);
+  const builds = [...Map.groupBy(speeds, keyOf)].map(([key, [{ build }]]) => ({ key, label: build.label }));
+  const cells = (name, measured) => Measures.map(([what, of]) => {
+    const numbers = builds.map(({ key }) => measured.find(speed => keyOf(speed) === key))
+      .map(speed => speed ? of(speed) : null);
+    const title = builds.map(({ label }, at) => `${label}: ${short(numbers[at])}`).join("\n");
+    return [
+      element("td", { class: "number", title }, short(numbers.findLast(number => number !== null))),
+      element("td", null, line(numbers, `${name}, ${what}`)),
+    ];
+  });
+  return element("table", { class: "speeds" },
+    element("tr", null, element("th", null, element("b", null, program), `, ${plural(builds.length, "build")}`),
+      Measures.map(([name]) => element("th", { colspan: 2 }, name))),
+    [...Map.groupBy(speeds, speed => `${speed.phase} ${speed.function}`)].map(([name, measured]) =>
+      element("tr", null, element("th", { scope: "row" }, name), cells(name, measured))));
+}

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Tests.Plans;
 using static Elastickv.Jepsen.Harness.Tests.Records.Reports.FailedRunSample;
@@ -55,6 +56,27 @@ internal sealed class BugReportTests : IDisposable
         Assert.That(
             BugReport.Of(run, HaltedRunSample.Result),
             Does.Contain("| n1 | bootstrap twice | no reply |").And.Contain($"noise 0-4999\n{HaltedRunSample.Halt}\n```"));
+    }
+
+    [Test]
+    public void Known_issues_are_only_named_beside_a_new_cause()
+    {
+        var known = StaleRead with { What = "an old symptom", Known = "U-8 a-link" };
+
+        Assert.That(Explain(known, StaleRead), Does.Not.Contain("old symptom").And.Contain("known issues: U-8."));
+        Assert.That(Explain(known), Does.Contain("old symptom").And.Not.Contain("also showed"));
+    }
+
+    [Test]
+    public void The_shortest_requests_replace_the_plan()
+    {
+        Directory.CreateDirectory(_folder.At(CauseRequests.Folder));
+        File.WriteAllText(CauseRequests.Locate(_folder.Path, StaleRead), "SADD k a\nSREM k a => 1\n");
+
+        Assert.That(
+            Explain(StaleRead),
+            Does.Contain("SADD k a\nSREM k a => 1\n```").And.Contain($"repro {CauseRequests.NameFile(StaleRead)}")
+                .And.Not.Contain("plan.json"));
     }
 
     private string Explain(params Cause[] causes)

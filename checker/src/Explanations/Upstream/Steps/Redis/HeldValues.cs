@@ -43,7 +43,7 @@ internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views, Li
 
     public bool Allows(RedisStep step)
     {
-        var (command, reply) = step;
+        var (command, reply, _) = step;
         if (reply.Integer is { } number)
         {
             return IncrementOf(command) is not null ? IsSum(number)

@@ -60,6 +60,8 @@ internal sealed class RedisRowModel : IRowModel
 
         public override bool IsReadOnly { get; } = call.IsReadOnly;
 
+        public override int? Position => call.Steps is [var only] ? only.Position : null;
+
         public override bool ReportsChange => call.Steps.Any(step =>
             step.Command is { IsReadOnly: false, Name: not "LTRIM" } && RedisReply.ErrorOf(step.Reply) is null
             && step.Reply is { Integer: > 0 } or { Count: > 0 } or { Text: not null });

@@ -200,7 +200,10 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             : StepEffects.WrongReply;
         return new WrongStep(NameRequest(path, at, key), effect, () => (_uncertain.Contains(key)
             ? $"{step.Command} returned {RedisReply.Describe(call.Steps[at].Reply)}."
-            : step.Describe(path.States[at]).Message) + $" The store held {Old(key)}.");
+            : step.Describe(path.States[at]).Message) + $" The store held {Old(key)}.")
+        {
+            Position = call.Steps[at].Position,
+        };
     }
 
     /// <summary>
@@ -228,7 +231,10 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             $"{PrintableText.Of(key)} held {Old(key)}. It now holds {stored}, "
             + CallText.Shorten(PrintableText.Of(missing is null
                 ? $"but in Redis {expected?.ToString() ?? "nothing"}."
-                : $"without the acknowledged {missing}.")));
+                : $"without the acknowledged {missing}.")))
+        {
+            Position = call.Steps[at].Position,
+        };
 
         bool Changes(int one) =>
             !call.Steps[one].Command.IsReadOnly && path.States[one][key] != path.States[one + 1][key];

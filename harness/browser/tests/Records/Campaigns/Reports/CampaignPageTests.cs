@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -39,6 +40,23 @@ internal sealed class CampaignPageTests
             _ => gate.Campaign,
         };
         return new CampaignDocument(gate with { Campaign = campaign }).Advice.Title;
+    }
+
+    [TestCase(PromiseStatus.Known, ExpectedResult = "No worse than the last release")]
+    [TestCase(PromiseStatus.Kept, ExpectedResult = "Release only if you accept what is worse")]
+    public string A_gate_with_a_baseline_leads_with_what_is_worse(PromiseStatus was)
+    {
+        var gate = Gate(Verdict.Valid) with
+        {
+            Baseline = new Baseline("earlier", []) { Promises = [new("writes-resume", was)] },
+        };
+
+        Assert.That(
+            new[] { CampaignPage.Format(gate), MarkdownSummary.Of(gate), CampaignSummary.Of(gate) },
+            was == PromiseStatus.Kept
+                ? Has.All.Match("(?s)Worse than the last release.*was kept.*writes-resume.*Can data be lost")
+                : Has.None.Contains("Worse than"));
+        return new CampaignDocument(gate).Advice.Title;
     }
 
     [Test]

@@ -58,19 +58,69 @@ internal sealed class ReportNavigationTests : IDisposable
     }
 
     [Test]
-    public async Task A_long_operation_shows_its_wrong_command_and_the_rest_on_request()
+    public async Task The_request_that_the_checker_names_is_marked_and_the_rest_shown_on_request()
     {
-        var steps = OperationValue.Parse($"""[["SET", "k", "{new string('x', 300)}", "OK"], ["INCR", "j", "NaN"]]""");
+        var same = new string('x', 300);
+        var steps = OperationValue.Parse($"""[["INCR", "j", 1], ["GET", "k", "{same}wrong"], ["GET", "k", "v"]]""");
         var history = new History([.. OutcomeSample.Sequence("n1 multi A").Select(one => one with { Value = steps })]);
-        var wrong = new Finding("redis-incompatible", "INCR j returned \"NaN\".") { Operations = [1] };
+        var unnamed = new Finding("redis-incompatible", "INCR loses a key.") { Operations = [1] };
+        var named = unnamed with { Wrong = new(1, 1, $"{same}right") };
         await File.WriteAllTextAsync(
-            _folder.At("long.html"), PageSample.Write(history, new([OutcomeSample.Result(Verdict.Invalid, wrong)])));
+            _folder.At("long.html"),
+            PageSample.Write(history, new([OutcomeSample.Result(Verdict.Invalid, named, unnamed)])));
         await OpenAsync("#finding=1", "long.html");
 
-        var value = _page.Locator(".explained dd.code");
-        Assert.That(await value.InnerTextAsync(), Does.Contain("INCR j → NaN").And.Not.Contain("xxx"));
+        Assert.That(await _page.Locator(".explained :is(#wrong, td) mark").AllInnerTextsAsync(),
+            Is.EqualTo(["GET k", " wrong"]));
+        Assert.That(await _page.InnerTextAsync(".explained"), Does.Contain("2 of 3").And.Not.Contain("xwrong"));
+        await _page.ClickAsync("#wrong summary");
+        Assert.That(await _page.InnerTextAsync("#wrong"), Does.Contain($"{same}wrong").And.Contain($"{same}right"));
         await _page.ClickAsync(".explained dd summary");
-        Assert.That(await value.InnerTextAsync(), Does.Contain("xxx OK] [INCR j NaN]]"));
+        Assert.That(await _page.InnerTextAsync(".explained dd details"), Does.Contain("[GET k v]]"));
+
+        await _page.PressAsync("#next", "Enter");
+        await Assertions.Expect(_page.Locator("#wrong")).ToHaveCountAsync(0);
+    }
+
+    [Test]
+    public async Task The_details_of_a_late_operation_come_into_view([Values(1400, 390)] int width)
+    {
+        await OpenAsync("#tab=operations", width: width);
+        var row = _page.Locator("#tab-operations [data-call]").Nth(60);
+
+        await row.PressAsync("Enter");
+        await Assertions.Expect(_page.Locator("#call h2")).ToBeInViewportAsync();
+        await _page.PressAsync("#call button", "Enter");
+
+        await Assertions.Expect(row).ToBeFocusedAsync();
+        await Assertions.Expect(row).ToBeInViewportAsync();
+    }
+
+    [Test]
+    public async Task The_keyboard_turns_findings_and_copies_the_replay_command()
+    {
+        await File.WriteAllTextAsync(_folder.At("three.html"), PageSample.Write(PageSample.History(20)));
+        await OpenAsync("#finding=1", "three.html");
+
+        await _page.PressAsync("#next", "Enter");
+        Assert.That(await ReadAsync("[report.view.finding, document.activeElement.id].join()"), Is.EqualTo("1,next"));
+        await _page.Keyboard.PressAsync("Enter");
+        Assert.That(await ReadAsync("document.activeElement.id"), Is.EqualTo("tab-findings"));
+
+        await _page.ClickAsync("#to-run");
+        await _page.Locator(".copy").First.PressAsync("Enter");
+        Assert.That(await ReadAsync("String(getSelection())"), Does.Match("^[^ ]+ rollout --plan "));
+    }
+
+    [Test]
+    public async Task Many_functions_do_not_widen_the_page_of_a_phone()
+    {
+        var calls = Enumerable.Range(0, 12).Select(number => $"n1 function-{number} A").ToArray();
+        await File.WriteAllTextAsync(_folder.At("wide.html"), PageSample.Write(OutcomeSample.Sequence(calls)));
+
+        await OpenAsync("", "wide.html", width: 390);
+
+        Assert.That(await ReadAsync("String(document.documentElement.scrollWidth)"), Is.EqualTo("390"));
     }
 
     [Test]

@@ -6,7 +6,8 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 /// <summary>The format-independent content of a campaign's <c>report.html</c> and <c>summary.md</c>.</summary>
-internal sealed class CampaignDocument(CampaignResult result)
+/// <param name="folder">Where the page will be, for its links to the runs; null for none.</param>
+internal sealed class CampaignDocument(CampaignResult result, string? folder = null)
 {
     /// <summary>The maximum number of required guarantees to spell out before showing only a count.</summary>
     private const int MaxRequired = 3;
@@ -42,6 +43,17 @@ internal sealed class CampaignDocument(CampaignResult result)
         .Append(BaselineChange.Of(result) is { } change ? $"Since the baseline: {change.Counts}" : null)
         .Concat(BugSections.DescribeShared(result).Items.Take(MaxShared).Select(bug => $"Not listed: {bug.Text}"))
         .OfType<string>();
+
+    /// <summary>How to accept the failures that need only an approval.</summary>
+    public IEnumerable<(string Advice, string? Command)> Acceptances =>
+        result.StageReports.Select(stage => stage.Acceptance).OfType<(string, string?)>().Distinct();
+
+    /// <summary>The <see cref="Acceptances"/> for a reader on another machine.</summary>
+    public IEnumerable<(string Advice, string? Command)> PortableAcceptances => Acceptances.Select(one =>
+        (one.Advice, one.Command is null ? null : PortableCommand.Format(one.Command, Environment.CurrentDirectory)));
+
+    /// <summary>What is worse than in the baseline; empty unless the report is about a release.</summary>
+    public ReportSection Worse => WorseSection.Describe(result);
 
     public string? KnownLine => BugSections.Count(result);
 
@@ -115,6 +127,7 @@ internal sealed class CampaignDocument(CampaignResult result)
     {
         Command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory),
         Files = item.Files is null ? null : FormatFolder(item.Files),
+        RunLink = folder is null ? null : RunLinks.Find(item.Files, folder),
         Notes =
         [
             .. item.Notes.Select(note => note.Split(' ')[0] is "list:" or "requests:"

@@ -46,8 +46,19 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
             return new(IfValid, stopped ?? "", Tone.Good);
         if (campaign is not { Name: "gate", IsComplete: true })
             return new(IfValid, "Run the gate before you release this build.", Tone.Plain);
+        if (WorseSection.Describe(result).Items is [var first, ..] worse)
+        {
+            var more = worse.Length > 1 ? $" (and {worse.Length - 1} more)" : "";
+            return new(
+                "Release only if you accept what is worse",
+                $"Worse than the last release: {first.Text.TrimEnd('.')}{more}.",
+                Tone.Warning);
+        }
+
         if (!campaign.KnownIssues.IsEmpty || result.Outcomes.Any(run => run.HasViolations))
         {
+            if (result.Baseline is not null)
+                return new("No worse than the last release", "The known bugs are still open.", Tone.Good);
             return new(
                 "Release only if you accept the known bugs",
                 "The gate found nothing new, but the known bugs are still open.",

@@ -6,7 +6,7 @@ import { plural } from "./words.js";
  * @typedef {{ id: string, link: string, url?: string, description?: Record<string, string> }} Issue
  * @typedef {{
  *   what: string, expected?: string, at?: number, after?: string, violations: number, message: string, first?: number,
- *   issue?: Issue, explained?: string, notAccepted: string[], stacks: string[]
+ *   issue?: Issue, explained?: string, notAccepted: string[], stacks: string[], summary?: string
  * }} Cause
  * @typedef {{
  *   conclusion: string, exitCode: number, violations: number, newCauses: Cause[], knownCauses: Cause[], hints: Cause[],
@@ -58,7 +58,7 @@ const linkedIssue = new URLSearchParams(location.hash.slice(1)).get("issue");
  * @param {(cause: Cause) => void} openProof
  */
 function causeItem(cause, openProof) {
-  const { what, expected, at, after, violations, message, issue, explained, notAccepted, stacks } = cause;
+  const { what, expected, at, after, violations, message, issue, explained, notAccepted, stacks, summary } = cause;
   const facts = [
     violations > 0 && plural(violations, "violation"),
     typeof at === "number" && `first at ${at.toFixed(1)} s`,
@@ -66,7 +66,8 @@ function causeItem(cause, openProof) {
   ];
   return element("li", null,
     element("button",
-      { type: "button", class: "link", title: "Open the proof", onclick: () => openProof(cause) }, what),
+      { type: "button", class: "link", title: "Open the proof", onclick: () => openProof(cause) }, summary ?? what),
+    summary && element("div", null, `Seen as: ${what}`),
     element("div", { class: "soft" }, facts.filter(Boolean).join(", ")),
     element("div", { class: "says" }, shortenValues(message)),
     expected && element("div", { class: "soft" }, `Expected: ${expected}.`),

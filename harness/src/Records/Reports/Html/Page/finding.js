@@ -5,14 +5,15 @@ import { hexView } from "./hex.js";
 import { lineOf, openLine } from "./logs.js";
 import { openFinding } from "./open.js";
 import { callTable } from "./table.js";
-import { duration, valueOf } from "./words.js";
+import { duration } from "./words.js";
 
 /** A finding with all that proves it. */
 export function explained(number) {
   const { findings, checkers } = app.content, finding = findings[number], named = letters(finding);
   const why = checkers.find(checker => checker.name === finding.checker)?.why;
   const line = lineOf(finding), showLog = () => openLine(line, finding.node ?? "");
-  const step = (text, to) => element("button", { type: "button", disabled: !findings[to], onclick: () => openFinding(to) }, text);
+  const step = (text, to) => element("button",
+    { type: "button", id: text.toLowerCase(), disabled: !findings[to], onclick: () => openFinding(to) }, text);
   return element("article", { class: "explained" },
     element("div", { class: "steps" },
       element("button", { type: "button", onclick: () => look({ finding: null }) }, "All findings"),
@@ -20,20 +21,38 @@ export function explained(number) {
     element("h2", null, finding.kind.replaceAll("-", " "), element("span", { class: "soft" }, ` (checker ${finding.checker})`)),
     finding.known && element("p", { class: "soft" }, `Known issue ${finding.issues.join(" or ")} accounts for this finding.`),
     element("p", null, withLetters(finding.proof ?? finding.message, named)),
+    finding.wrong && wrongRequest(finding.wrong),
     line && element("button", { type: "button", class: "link", id: "open-log", onclick: showLog },
       `Show ${finding.node ? `the log of ${finding.node}` : "the logs"} at this finding`),
-    named.size > 0 && element("dl", { class: "facts" }, [...named].flatMap(([value, letter]) => [element("dt", null, element("b", null, letter)), element("dd", { class: "code" }, excerpt(value, finding))])),
-    finding.calls.length > 0 && callTable(finding.calls, value => named.get(value) ?? value),
+    named.size > 0 && element("dl", { class: "facts" }, [...named].flatMap(([value, letter]) => [element("dt", null, element("b", null, letter)), element("dd", { class: "code" }, excerpt(value))])),
+    finding.calls.length > 0 && callTable(finding.calls, value => named.get(value) ?? value, finding.wrong?.call),
     finding.proof && element("details", null,
       element("summary", { class: "soft" }, "The checker's message"), withLetters(finding.message, named)),
     finding.file && disk(finding),
     why && finding.key && why.startsWith(`Key ${finding.key} `) && [element("h3", null, "Step by step"), element("pre", { class: "why", tabindex: 0 }, why)]);
 }
 
-/** Of a long value, the command that the finding is about or else the beginning, and all of it on request. */
-function excerpt(value, { calls, quotes }) {
-  const quote = quotes[calls.findIndex(call => valueOf(call) === value)];
-  return quote ? [quote, element("details", null, element("summary", { class: "soft" }, "The whole operation"), value)] : value;
+/** The most characters of a value that are shown without a click. */
+const Longest = 200;
+
+/** @param {string} value */
+const excerpt = value => value.length <= Longest ? value : [`${value.slice(0, Longest)}…`, folded("All of it", value)];
+
+const folded = (/** @type {string} */ title, /** @type {Node | string} */ content) =>
+  element("details", null, element("summary", { class: "soft" }, title), content);
+
+/**
+ * The request that the checker named. The message shortens long replies, so they are here in full.
+ * @param {{ number: number, count: number, request: string, reply: string, expected?: string }} wrong
+ */
+function wrongRequest({ number, count, request, reply, expected }) {
+  const isLong = reply.length > Longest;
+  const replies = Object.entries({ actual: reply, expected }).filter(([, text]) => text)
+    .map(([name, text]) => [element("dt", null, name), element("dd", { class: "code" }, text)]);
+  return element("div", { id: "wrong" },
+    element("h3", null, count > 1 ? `The wrong request, ${number} of ${count} in its operation` : "The wrong request"),
+    element("p", { class: "code" }, element("mark", null, request), !isLong && ` → ${reply}`),
+    (isLong || Boolean(expected)) && folded("The replies in full", element("dl", { class: "facts" }, replies)));
 }
 
 /** Values are long and alike; a letter for each can be read and compared. */

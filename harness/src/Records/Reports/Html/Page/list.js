@@ -28,7 +28,7 @@ function whole(call) {
     client: `process ${calls.process[call]} on ${content.nodeNames[calls.node[call]] ?? "?"}`,
     value: value ?? null, error: content.errors[calls.error[call]], phase: content.events.findLast(event => event.kind === "phase" && event.at <= calls.start[call])?.name,
   };
-  return element("section", { class: "group" },
+  return element("section", { class: "group", id: "call", tabindex: -1 },
     element("div", { class: "steps" }, element("h2", null, `${content.functionNames[calls.func[call]]} ${content.keyNames[calls.key[call]] ?? ""}`), element("button", { type: "button", class: "quiet last", onclick: () => look({ call: null }) }, "Close")),
     element("dl", { class: "facts" }, Object.entries(facts).filter(([, fact]) => fact).flatMap(([name, fact]) => [element("dt", null, name), element("dd", { class: name === "value" ? "code" : null }, fact)])));
 }

@@ -27,7 +27,7 @@ export function buildPanel() {
 let shown = {}, timer = null;
 
 function show() {
-  const { tab, finding } = app.view;
+  const { tab, finding, call } = app.view;
   for (const name of Object.keys(Tabs)) {
     const button = document.getElementById(`to-${name}`);
     button.setAttribute("aria-selected", name === tab);
@@ -35,20 +35,44 @@ function show() {
     document.getElementById(`tab-${name}`).hidden = name !== tab;
   }
   const isNew = shown.tab !== tab || shown.finding !== finding || shown.values !== app.values;
-  shown = { tab, finding, values: app.values };
-  if (isNew)
+  const before = shown, hasNewCall = tab === "operations" && before.call !== call;
+  shown = { tab, finding, call, values: app.values };
+  if (isNew || hasNewCall)
     fill(tab);
   else if (tab === "operations") {
     clearTimeout(timer);
     timer = setTimeout(() => fill(tab), Pause);
   }
+  if (hasNewCall)
+    revealCall(call, before.call);
+  if (tab === "findings" && finding !== null && finding !== before.finding)
+    document.getElementById("tab-findings").scrollTop = 0;
   if (tab === "logs")
     updateLogList();
 }
 
+/**
+ * Scrolls to the details of the chosen operation or, once they are closed, back to its row.
+ * @param {number | null} call
+ * @param {number | null | undefined} before
+ */
+function revealCall(call, before) {
+  const room = document.getElementById("tab-operations");
+  const target = room.querySelector(call === null ? `[data-call="${before}"]` : "#call");
+  target?.scrollIntoView({ block: "nearest" });
+  if (room.contains(document.activeElement))
+    target?.focus({ preventScroll: true });
+}
+
+/** Draws a tab anew. The focus moves to the successor of the control that had it, or else to the tab. */
 export function fill(tab) {
-  const room = document.getElementById(`tab-${tab}`);
+  const room = document.getElementById(`tab-${tab}`), focused = document.activeElement;
+  const hadFocus = room.contains(focused);
   room.replaceChildren(...[Tabs[tab].content()].flat().filter(Boolean));
+  if (!hadFocus)
+    return;
+  const selector = focused.id ? `#${CSS.escape(focused.id)}:not(:disabled)` : `[data-call="${focused.dataset.call}"]`;
+  (room.querySelector(selector) ?? room).focus({ preventScroll: true });
 }
 
 export const fillAll = () => Object.keys(Tabs).forEach(fill);

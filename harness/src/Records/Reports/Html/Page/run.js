@@ -1,4 +1,5 @@
 import { app } from "./app.js";
+import { copyable } from "./command.js";
 import { element } from "./element.js";
 import { grouped, moment, plural } from "./words.js";
 
@@ -16,7 +17,7 @@ export function runFacts() {
     ...requests.length > 0 ? [section("Failed and slow requests", textTable(requests))] : [],
     recoveries.length > 0 && section("Recovery times", textTable([["Began", "Fault", "After healing"], ...recoveries])),
     section("Checkers", checkerTable()),
-    section("Replay", replay.map(line => element("p", { class: "code" }, line))),
+    section("Replay", replay.map(([purpose, command]) => [element("p", null, `To ${purpose}:`), copyable(command)])),
     section("Keyboard shortcuts", element("dl", { class: "facts" }, Object.entries(Keys).flatMap(([key, what]) => [element("dt", null, element("kbd", null, key)), element("dd", null, what)]))),
   ];
 }
