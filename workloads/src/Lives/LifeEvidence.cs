@@ -21,6 +21,9 @@ internal sealed partial class LifeEvidence
             .Select(line => TwinDifference.Shorten(KeyLike.Replace(line, "(hidden)"))),
     ];
 
+    /// <inheritdoc cref="LifeState.ChangedCode"/>
+    public ImmutableSortedSet<string> ChangedCode { get; set; } = [];
+
     /// <summary>
     /// Matches bytes as Go prints them: in Base64, in hex, or as a list. Raw or quoted bytes have no clear ends, so
     /// they take the 32 characters before them and the rest of the line along.

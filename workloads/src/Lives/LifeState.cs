@@ -48,6 +48,9 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
     /// <summary>What each node has logged in the last step.</summary>
     public ImmutableArray<ImmutableArray<string>> Logged { get; init; } = [];
 
+    /// <summary>The changed functions that the nodes have executed in the life so far.</summary>
+    public ImmutableSortedSet<string> ChangedCode { get; init; } = [];
+
     public DiskImage Subject => Images[^1];
 
     /// <summary>

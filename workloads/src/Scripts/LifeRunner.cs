@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -38,6 +40,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
 
     /// <summary>Whether every outcome comes with its logs and disks, and not only a violation or a replay.</summary>
     public bool KeepsEvidence { get; set; }
+
+    /// <summary>The ids of the changed points. An outcome names the functions of those that its life ran.</summary>
+    public ImmutableArray<int> TracedPoints { get; init; } = [];
 
     /// <summary>Whether the running nodes have had requests since their files were copied.</summary>
     public bool IsCopyStale { get; set; }
@@ -117,6 +122,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
             await CopyAsync(_running, stop);
         IsCopyStale = false;
         var (state, disk) = (isReplay ? origin.State : FindState(life) ?? origin.State, default(DecodedDisk));
+
+        // What ran before belongs to another life.
+        await TraceAsync(origin.State, origin, stop);
         foreach (var next in life.ListPrefixes(after: state.Life?.Depth ?? -1))
         {
             if (next.Step.Kills)
@@ -131,13 +139,22 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
             };
             disk = await TakeAsync(_running, isRested: next == life && kind == TrialKind.Rested);
             await _running.TakeLogsAsync();
-            Store(state = _running.State);
+            Store(state = _running.State = await TraceAsync(_running.State, origin, stop));
         }
 
-        return disk is null
+        var outcome = disk is null
             ? _running!.Outcome
             : await new LifeObserver(_running!, disk).ObserveAsync(KeepsEvidence || kind != TrialKind.First);
+        outcome.Evidence.ChangedCode = (await TraceAsync(state, origin, stop)).ChangedCode;
+        return outcome;
     }
+
+    /// <summary>Adds the changed functions that the nodes have executed since the last call.</summary>
+    private async Task<LifeState> TraceAsync(LifeState state, StepContext origin, CancellationToken stop) =>
+        await ChangedCode.TakeAsync(origin.Cluster.Nodes.Select(node => node.Points), TracedPoints, stop)
+            is { IsEmpty: false } functions
+            ? state with { ChangedCode = functions.Union(state.ChangedCode) }
+            : state;
 
     /// <summary>Takes a step, and returns the subject's disk after it; null if the step only changes copies.</summary>
     private static async Task<DecodedDisk?> TakeAsync(StepContext step, bool isRested)

@@ -81,6 +81,9 @@ internal sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The folder in which this build's scripted clusters add up the points that they execute.</summary>
     internal string? PointsFolder { get; init; }
 
+    /// <summary>The ids of the changed points, of which each life reports the functions that it has executed.</summary>
+    internal ImmutableArray<int> TracedPoints { get; init; } = [];
+
     /// <summary>All values of <c>--known-issues</c>.</summary>
     internal ImmutableArray<string> Lists => KnownIssues is null ? [] : [KnownIssues, .. MoreKnownIssues];
 

@@ -1,11 +1,14 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Points;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Tests.Points;
 
@@ -93,6 +96,39 @@ internal sealed class ChangeReportTests
         var lines = new ChangeReport([.. line], []).ListLines().ToList();
 
         Assert.That(lines, Has.One.StartsWith("not executed: a.go:1").And.One.StartsWith("no node slept"));
+    }
+
+    [Test]
+    public void A_failure_names_the_changed_functions_of_its_own_run_also_after_a_merge()
+    {
+        using var folder = new TestFolder();
+        var run = CampaignSample.Run("dense");
+        PointReport.Merge([Ran("store/other", "a.go:g"), Ran("store/dense", "a.go:f")])!.Write(folder.Path);
+        var result = new CampaignResult(new("c", false, [run]), [CampaignSample.Outcome(run, Verdict.Invalid)])
+        {
+            Stages = [new PointsResult(PointReport.Read(folder.Path)!)],
+        };
+
+        Assert.That(CampaignConclusion.Of(result, "."), Does.Contain("   changed code that ran: a.go:f\n"));
+
+        static PointReport Ran(string label, string function) => new()
+        {
+            Change = new([], []) { FunctionsByRun = [KeyValuePair.Create(label, ImmutableArray.Create(function))] },
+        };
+    }
+
+    [Test]
+    public async Task A_changed_function_counts_for_one_test_only_but_stays_executed()
+    {
+        using var folder = new TestFolder();
+        await File.WriteAllBytesAsync(folder.At("points"), PointProtocol.CreateFile(Table));
+        var node = new NodePoints(Table, new LocalPointFile(folder.At("points")));
+        await node.SetAsync(Table.Points[..2], Gate.Executed, default);
+
+        Assert.That(await ChangedCode.TakeAsync([node], [2], default), Is.Empty);
+        Assert.That(await ChangedCode.TakeAsync([node, null], [1, 2], default), Is.EqualTo(["a.go:f"]));
+        Assert.That(await ChangedCode.TakeAsync([node], [1, 2], default), Is.Empty);
+        Assert.That((await node.ReadExecutedAsync(default))[1], Is.True);
     }
 
     [Test]

@@ -43,12 +43,16 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
     }
 
     /// <summary>Returns and resets the disk-call points that the node has executed since the last call.</summary>
-    public async Task<ImmutableArray<Point>> TakeDiskCallsAsync(CancellationToken cancellationToken)
+    public Task<ImmutableArray<Point>> TakeDiskCallsAsync(CancellationToken cancellationToken) =>
+        TakeAsync(table.DiskCalls, cancellationToken);
+
+    /// <summary>Returns and resets those of the points that the node has executed since their last reset.</summary>
+    public async Task<ImmutableArray<Point>> TakeAsync(ImmutableArray<Point> points, CancellationToken stop)
     {
-        var gates = await SetAsync([], Gate.Unseen, cancellationToken);
-        var calls = table.DiskCalls.RemoveAll(point => gates[point.Id] != Gate.Executed);
-        await SetAsync(calls, Gate.Unseen, cancellationToken);
-        return calls;
+        var gates = await SetAsync([], Gate.Unseen, stop);
+        var executed = points.RemoveAll(point => gates[point.Id] != Gate.Executed);
+        await SetAsync(executed, Gate.Unseen, stop);
+        return executed;
     }
 
     /// <summary>Returns a bitmap, by id, of the points that the node has executed across all restarts.</summary>

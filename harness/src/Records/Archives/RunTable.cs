@@ -13,10 +13,10 @@ internal static class RunTable
     /// <summary>The SQL that inserts or updates a run. It returns no id if the stored result is unchanged.</summary>
     private const string Upsert =
         """
-        insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome,
-          node_program, node_digest)
-        values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver, @commit, @nodes, @verdict, @outcome,
-          @program, @digest)
+        insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver,
+          node_commit, nodes, verdict, outcome, node_program, node_digest)
+        values (@fingerprint, @judgement, @folder, @started, @seconds, @seed, @workload, @scenario, @defect, @driver,
+          @commit, @nodes, @verdict, @outcome, @program, @digest)
         on conflict (fingerprint) do update set judgement = excluded.judgement, seconds = excluded.seconds, verdict = excluded.verdict,
           outcome = excluded.outcome, node_program = excluded.node_program, node_digest = excluded.node_digest
         where runs.judgement <> excluded.judgement or runs.outcome <> excluded.outcome or runs.node_program is null

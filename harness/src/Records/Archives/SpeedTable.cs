@@ -7,8 +7,8 @@ internal static class SpeedTable
 {
     private const string Newest =
         """
-        select started, node_commit, phase, function, latencies.seconds, ok, failed, info, median_ms, p95_ms, p99_ms, max_ms,
-          node_program, node_digest
+        select started, node_commit, phase, function, latencies.seconds, ok, failed, info, median_ms, p95_ms, p99_ms,
+          max_ms, node_program, node_digest
         from latencies join runs on runs.id = latencies.run
         where run in (select id from runs order by started desc, id desc limit @most)
         order by started, runs.id

@@ -47,5 +47,8 @@ internal sealed record FixedBug(string Id, string Reason)
         Steps = Details,
         Notes = [.. Source.Select(place => $"look at: {place}")],
         Command = Replay,
+        Next = Verdict == Checker.Verdicts.Verdict.Invalid
+            ? new("Fix the code: a bug that is recorded as fixed is back. To see it again:", Replay)
+            : null,
     };
 }

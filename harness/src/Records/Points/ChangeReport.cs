@@ -12,6 +12,12 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
     /// <summary>The changed lines of instrumented files that belong to no statement, as <c>FILE:LINES</c>.</summary>
     public ImmutableArray<string> Unplaced { get; init; } = [];
 
+    /// <summary>The changed functions that each run with a violation has executed, by its folder's label.</summary>
+    public ImmutableDictionary<string, ImmutableArray<string>> FunctionsByRun { get; init; } = [];
+
+    /// <summary>The changed functions that the scripted tests have executed between them.</summary>
+    public ImmutableArray<string> ScriptedFunctions { get; init; } = [];
+
     public bool IsMissed() => !Statements.IsEmpty && !Statements.Any(statement => statement.Executed);
 
     public string Describe() => (Statements.IsEmpty, Unplaced.AddRange(OtherFiles)) switch
@@ -53,6 +59,8 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
 
     public ChangeReport Merge(ChangeReport other) => this with
     {
+        FunctionsByRun = FunctionsByRun.SetItems(other.FunctionsByRun),
+        ScriptedFunctions = [.. ScriptedFunctions.Union(other.ScriptedFunctions, StringComparer.Ordinal)],
         Statements =
         [
             .. Statements.Concat(other.Statements).GroupBy(one => one.Point).Select(same => same.First() with

@@ -9,7 +9,10 @@ internal static class ItemText
     private const string Indent = "   ", Quoted = "  ";
 
     /// <summary>The limits of the short form, which keep one failure within a screen.</summary>
-    private const int MaxSteps = 10, MaxEvidence = 10, MaxPerSource = 3, MaxRemedies = 2, MaxWidth = 400;
+    private const int MaxSteps = 10, MaxEvidence = 7, MaxPerSource = 2, MaxRemedies = 2, MaxWidth = 400;
+
+    /// <summary>A log line's level is among its first words, after the date and the time.</summary>
+    private const int LevelWords = 4;
 
     /// <summary>Formats an item's title and all of its details, followed by those of its symptoms.</summary>
     public static IEnumerable<string> FormatWhole(string title, ReportItem item) =>
@@ -45,6 +48,11 @@ internal static class ItemText
         string Clip(string line) => isWhole ? line : TextLayout.Shorten(line, MaxWidth);
     }
 
+    /// <summary>Checks whether evidence is a node's log line of a level that reports no trouble.</summary>
+    public static bool IsRoutine(string line) => line.Split(": ", 2) is [var source, var text]
+        && source.Contains("log of ", StringComparison.Ordinal)
+        && text.Split(' ').Take(LevelWords).Any(word => word.TrimEnd(':') is "INFO" or "DEBUG" or "level=INFO");
+
     private static ImmutableArray<string> ListSteps(ImmutableArray<string> steps, bool isWhole) =>
         isWhole || steps.Length <= MaxSteps
             ? steps
@@ -53,6 +61,7 @@ internal static class ItemText
     /// <summary>Keeps the last lines of each source, because a log ends with the reason for a failure.</summary>
     private static IEnumerable<string> ShortenEvidence(ImmutableArray<string> lines)
     {
+        lines = lines.RemoveAll(IsRoutine);
         if (lines.Length <= MaxEvidence)
             return lines;
         var kept = lines.GroupBy(line => line.Split(": ")[0], StringComparer.Ordinal)

@@ -54,6 +54,9 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     /// <summary>How to accept the failure, and the line to copy for that.</summary>
     public (string Advice, string Text)? Remedy { get; init; }
 
+    /// <summary>What to do if this is the worst item of its report.</summary>
+    public Advice? Next { get; init; }
+
     /// <summary>An escaped relative path, or an HTTP address.</summary>
     public string? Link { get; init; }
 

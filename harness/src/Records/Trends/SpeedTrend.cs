@@ -9,7 +9,8 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 /// <param name="Median">The median of the runs' medians, in milliseconds; null if nothing succeeded.</param>
 /// <param name="Percentile99">The median of the runs' 99th percentiles.</param>
 internal sealed record SpeedTrend(
-    ArchivedBuild Build, string Phase, string Function, int Runs, double PerSecond, double? Median, double? Percentile99)
+    ArchivedBuild Build, string Phase, string Function, int Runs, double PerSecond, double? Median,
+    double? Percentile99)
 {
     /// <summary>Aggregates measurements by build, phase and operation, in order of first appearance.</summary>
     public static IEnumerable<SpeedTrend> Of(IEnumerable<RunSpeed> speeds) =>

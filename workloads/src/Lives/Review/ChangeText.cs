@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
@@ -26,7 +27,12 @@ internal static class ChangeText
             Violation = isViolation ? change.Now : null,
             Expected = isViolation ? LifeViolations.DescribeExpected(change.Now) : null,
             Actual = isViolation ? $"on {NameNode(change)}, {LifeViolations.Describe(change.Now)}" : null,
-            Evidence = [.. QuoteBase(change), .. IsExplainedByLogs(change) ? trial.Candidate.Evidence.Lines : []],
+            Evidence =
+            [
+                .. QuoteBase(change),
+                .. IsExplainedByLogs(change) ? trial.Candidate.Evidence.Lines : [],
+                .. ChangedCode.Format(trial.Candidate.Evidence.ChangedCode),
+            ],
             Wrong = FindObjection(change),
             Returns = change.Returns,
             Reproduction = FormatFile(change),

@@ -18,6 +18,7 @@ internal static class ProofFinding
     {
         var named = shown.Where(call => call != proof.Culprit).TakeLast(MostNamed - 1).Append(proof.Culprit).Select(proof.Core.Describe);
         var more = proof.Core.Count > MostNamed ? FormattableString.Invariant($"{proof.Core.Count - MostNamed} more, ") : "";
-        return $"not linearizable: no order explains the results of {more}{string.Join(", ", named)}.";
+        var reason = SetReason.Find(proof) is { } plain ? $" {plain}." : "";
+        return $"not linearizable: no order explains the results of {more}{string.Join(", ", named)}.{reason}";
     }
 }

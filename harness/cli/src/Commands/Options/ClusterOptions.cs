@@ -68,7 +68,8 @@ internal sealed class ClusterOptions
 
     public static Option<string?> Commit() => new("--commit")
     {
-        Description = "Commit of the node under test, for reports and trends. [default: read from the node's binary, or this build's for the reference node]",
+        Description = "Commit of the node under test, for reports and trends. "
+            + "[default: read from the node's binary, or this build's for the reference node]",
     };
 
     /// <summary>Returns the number of <c>--engine</c> values, one per node; 0 for a single-host cluster.</summary>

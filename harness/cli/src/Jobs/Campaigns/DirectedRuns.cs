@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -135,11 +136,21 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
         var sleeps = result.Outcomes.SelectMany(outcome => ReadTimeline(outcome))
             .SelectMany(entry => (entry.Data as SleptAtPoints)?.Sleeps ?? [])
             .ToLookup(sleep => sleep.Point);
-        var statements = change.FindPoints(targets.Table).Select(point => new ChangedStatement(
+        var changed = change.FindPoints(targets.Table);
+        var statements = changed.Select(point => new ChangedStatement(
             point.Site, point.LastLine, point.HandlesError, executed[point.Id], sleeps[point.Site].Count()));
         return new ChangeReport([.. statements], change.FindOtherFiles(targets.Table))
         {
             Unplaced = [.. change.FindUnplaced(targets.Table)],
+            ScriptedFunctions = ListFunctions(folder.Root),
+            FunctionsByRun = result.Outcomes.Where(run => run.HasViolations).Select(run => run.Entry.Folder!)
+                .ToImmutableDictionary(RunLocator.Label, ListFunctions, StringComparer.Ordinal),
         };
+
+        ImmutableArray<string> ListFunctions(string place)
+        {
+            var ran = ExecutedPoints.Read(targets.Table, place);
+            return [.. changed.Where(one => ran[one.Id]).Select(one => one.Function).Distinct(StringComparer.Ordinal)];
+        }
     }
 }

@@ -76,5 +76,13 @@ internal sealed class StageContext(StageRunner campaign, StageProgress progress)
     }
 
     /// <summary>Returns the candidate, such that what its scripted clusters execute counts for the campaign.</summary>
-    public RunSubject CountPointsOf(RunSubject candidate) => candidate with { PointsFolder = Folder.Root };
+    public RunSubject CountPointsOf(RunSubject candidate) => candidate with
+    {
+        PointsFolder = Folder.Root,
+
+        // In containers, reading the points after each step would take longer than the step.
+        TracedPoints = Order.Points is { Change: { } change } targets && candidate.Driver == RunSubject.ProcessDriver
+            ? [.. change.FindPoints(targets.Table).Select(point => point.Id)]
+            : [],
+    };
 }

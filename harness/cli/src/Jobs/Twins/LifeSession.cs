@@ -37,6 +37,7 @@ internal static class LifeSession
             Build = build.Node,
             Tuning = settings.Tuning,
             Folder = folder,
+            TracedPoints = build.TracedPoints,
             Client = client ?? new(),
         };
 

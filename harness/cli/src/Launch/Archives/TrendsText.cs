@@ -85,7 +85,8 @@ internal static class TrendsText
 
     private static string Flaky(KindTrend kind) => kind.Flakiness is { } part ? string.Create(CultureInfo.InvariantCulture, $"{part * 100:0} %") : "-";
 
-    private static string Place(RunOutline run) => $"{Day(run)} {run.Folder}{(run.Commit is null ? "" : $" @{run.Build.Label}")}";
+    private static string Place(RunOutline run) =>
+        $"{Day(run)} {run.Folder}{(run.Commit is null ? "" : $" @{run.Build.Label}")}";
 
     private static string Day(RunOutline run) => run.Started.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 

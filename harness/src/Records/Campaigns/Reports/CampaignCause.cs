@@ -59,7 +59,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         + (Cause.NotAccepted.IsEmpty ? "" : $"; not accepted: {ShortText.Of(string.Join(", ", Cause.NotAccepted))}");
 
     /// <summary>The cause's first evidence, prefixed with the preceding event.</summary>
-    public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.OfProof(Cause.Proof ?? Cause.First.Message)}";
+    public string Evidence => (Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")
+        + ShortText.OfProof(Cause.Proof ?? Cause.First.Message);
 
     private static IEnumerable<CampaignCause> ListByFrequency(CampaignResult result) =>
         from outcome in result.Outcomes

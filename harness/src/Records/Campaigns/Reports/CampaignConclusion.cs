@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -6,12 +7,12 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>
-/// Formats a campaign's final console summary: the first failure in full, the others as far as they fit in 36 lines,
-/// and last the advice and verdict.
+/// Formats a campaign's final console summary: the first failure in full, the others as far as they fit in 30 lines,
+/// and last the next step and the verdict.
 /// </summary>
 internal static class CampaignConclusion
 {
-    private const int MaxLines = 36;
+    private const int MaxLines = 30;
     private const int MaxNames = 6;
 
     /// <summary>The problems that are named even if the first one's details have filled the screen.</summary>
@@ -24,25 +25,40 @@ internal static class CampaignConclusion
     public static string Of(CampaignResult result, string folder)
     {
         var document = new CampaignDocument(result);
-        List<string> rest =
+        List<string> notes =
         [
-            .. document.Acceptances.Select(one => $"{one.Advice} {one.Command}".TrimEnd()),
             .. Shorten([.. document.Worse.Items.Select(item => $"Worse, {item.Label}: {item.Text}")], MaxListLines),
             .. document.Summaries,
             .. Shorten([.. BaselineChange.Of(result)?.Absent.Select(line => $"   {line}") ?? []], MaxListLines),
             .. Untested(result, document.IsAboutRelease),
             .. document.KnownLine is { } known ? [$"{known}."] : (string[])[],
             .. PromiseReport.FormatLine(result),
+        ];
+        List<string> end =
+        [
             $"Details: {Path.Combine(folder, CampaignPage.Name)} (also summary.txt, junit.xml and verdict.json)",
             $"Tested: {result.Campaign.Tested.Build}. {result.Campaign.Tested.Warning}".TrimEnd(),
             .. Advise(document),
+            .. document.Next?.Lines ?? [],
             document.Headline,
         ];
-        var lines = ListProblems(document.Problems, MaxLines - rest.Count).Concat(rest);
-        return string.Concat(lines.Select(line => PrintableText.Of(line.ReplaceLineEndings(" ")))
-            .SelectMany(line => MustNotWrap(line) ? [line] : TextLayout.Fit(line))
-            .Select(line => $"{line}\n"));
+
+        // Where a failure leaves too little room, the notes go first, and then its evidence.
+        var (all, isRed) = (document.Problems, result.Verdict == Verdict.Invalid);
+        var bare = all.ConvertAll(item => item with { Evidence = [], Notes = [], Symptoms = [], Remedy = null });
+        List<string>[] screens = [Lay(all, [.. notes, .. end]), Lay(all, end), Lay(bare, end)];
+        var lines = isRed ? Array.Find(screens, one => one.Count <= MaxLines) ?? screens[^1] : screens[0];
+        return string.Concat(lines.Select(line => $"{line}\n"));
+
+        static List<string> Lay(List<ReportItem> problems, List<string> rest) =>
+            [.. ListProblems(problems, MaxLines - Fit(rest).Count), .. Fit(rest)];
     }
+
+    private static List<string> Fit(IEnumerable<string> lines) =>
+    [
+        .. lines.Select(line => PrintableText.Of(line.ReplaceLineEndings(" ")))
+            .SelectMany(line => MustNotWrap(line) ? [line] : TextLayout.Fit(line)),
+    ];
 
     /// <summary>Checks whether a line holds a command, a path or a line to copy, which must not be wrapped.</summary>
     private static bool MustNotWrap(string line) => line.StartsWith("     ", StringComparison.Ordinal)
@@ -68,13 +84,14 @@ internal static class CampaignConclusion
         var lines = new List<string>();
         foreach (var (index, item) in problems.Index())
         {
-            var (left, details) = (problems.Count - index, item.ListDetails().ToList());
-            if (index >= MinTitles && left > 1 && (lines.Count + 1 >= room || item.Tone < problems[0].Tone))
+            var (left, details) = (problems.Count - index, Fit(item.ListDetails()));
+            if (index >= MinTitles && left > 1 && (lines.Count + 1 + Fit([$"00. {item.Text}"]).Count > room
+                || item.Tone < problems[0].Tone))
                 return [.. lines, CountRest(problems[index..])];
             var isDetailed = index == 0
                 || (item.Tone == problems[0].Tone && lines.Count + details.Count + left <= room);
             var label = item.Label == CampaignProblems.Warning ? "Warning" : "Unknown";
-            lines.Add(item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{label}: {item.Text}");
+            lines.AddRange(Fit([item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{label}: {item.Text}"]));
             lines.AddRange(isDetailed ? details : []);
         }
 

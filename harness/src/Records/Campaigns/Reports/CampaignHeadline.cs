@@ -63,11 +63,11 @@ internal static class CampaignHeadline
         orderby same.Key
         select (same.First().Verdict, (string?)(same.Key switch
         {
-            CauseClass.Grave => $"{Plural(same.Count(), "new cause")} of exposed data or lost writes",
+            CauseClass.Grave => $"{Plural(same.Count(), "new finding")} of exposed data or lost writes",
             CauseClass.Regression => $"{Plural(same.Count(), "regression")} since {lastGood}",
             CauseClass.OldBug => $"{Plural(same.Count(), "old bug")}, newly seen",
             CauseClass.SeenOnce => $"{Plural(same.Count(), "wrong answer")} seen once",
-            _ => $"{Plural(same.Count(), "new cause")} that may be old or new",
+            _ => $"{Plural(same.Count(), "finding")} that may be old or new",
         }));
 
     private static string? Causes(CampaignResult result)
@@ -85,7 +85,7 @@ internal static class CampaignHeadline
         {
             var count = CampaignProblems.CountBugs(
                 result, fresh.Where(cause => cause.Compared is null or { Verdict: Verdict.Invalid }));
-            return result.Verdict == Verdict.Invalid && count > 0 ? Plural(count, "new cause") : null;
+            return result.Verdict == Verdict.Invalid && count > 0 ? Plural(count, "new finding") : null;
         }
 
         if (causes.IsEmpty || causes.Any(cause => cause.IsWarning) || outcomes.Contains(OutcomeReason.NewCause)

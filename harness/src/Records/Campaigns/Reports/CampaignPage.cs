@@ -22,12 +22,13 @@ internal static class CampaignPage
                 .Select(item => $"<li><a href=\"#{item.Id}\">{Escape(item.Text)}</a></li>")
             : [];
         List<ReportSection> details = [.. document.ListDetails(), .. document.KnownBugs];
-        var next = document.PortableAcceptances.Select(one =>
-            Element("p", "summary", one.Advice) + (one.Command is null ? "" : FormatCommand([one.Command])));
+        var next = document.PortableNext is { } step
+            ? Element("p", "summary", step.Sentence) + (step.Command is null ? "" : FormatCommand([step.Command]))
+            : "";
         var promises = folder is null ? ""
             : $"<a href=\"{PromiseReport.PageName}\">Every promise, with its evidence</a>";
         return Frame(document, $"""
-            <div id="next">{string.Concat(next)}</div>
+            <div id="next">{next}</div>
             <ul id="index">{string.Concat(index)}</ul>
             {string.Join('\n', problems.Select(section => Format(section, "")))}
             {(document.Worse is { IsEmpty: false } worse ? Format(worse, "") : "")}

@@ -15,7 +15,7 @@ internal static class CampaignSummary
         var hasBuild = !result.Campaign.Tested.Subjects.IsEmpty;
         if (hasBuild)
             lines.Add($"{document.Question} {document.Answer.Title}. {document.Answer.Reason}".TrimEnd());
-        lines.AddRange(document.PortableAcceptances.Select(one => $"{one.Advice} {one.Command}".TrimEnd()));
+        lines.AddRange(document.PortableNext?.Lines ?? []);
         foreach (var (index, item) in document.Problems.Index())
         {
             var title = item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"{item.Label}: {item.Text}";

@@ -26,7 +26,10 @@ internal static class ItemHtml
         + (item.Contrast is null ? "" : Format(item.Contrast))
         + (item.Contrast?.Whole is { } whole ? Fold("The whole message", Block("whole", [whole])) : "")
         + Element("p", "meaning", item.Meaning)
-        + Block("evidence", item.Evidence)
+        + Block("evidence", [.. item.Evidence.Where(line => !ItemText.IsRoutine(line))])
+        + (item.Evidence.Any(ItemText.IsRoutine)
+            ? Fold("Routine log lines", Block("evidence", [.. item.Evidence.Where(ItemText.IsRoutine)]))
+            : "")
         + Element("p", "note", item.Files is null ? null : $"Logs and disks: {item.Files}")
         + (item.RunLink is null ? "" : $"<p class=\"note\"><a href=\"{Escape(item.RunLink)}\">The run's report</a></p>")
         + string.Concat(item.Notes.Select(note => note.Split(' ', 2) is ["list:" or "requests:", var command]

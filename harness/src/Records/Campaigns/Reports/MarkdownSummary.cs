@@ -25,8 +25,7 @@ internal static class MarkdownSummary
         [
             $"## {document.Question} {document.Answer.Title}",
             Escape($"{result.Campaign.Name}: {document.Headline} {document.Answer.Reason}".TrimEnd()),
-            .. document.PortableAcceptances.Select(one =>
-                Escape(one.Advice) + (one.Command is null ? "" : $"\n\n    {PrintableText.Of(one.Command)}")),
+            .. document.PortableNext is { } next ? [Format(next)] : (string[])[],
             .. document.ListProblems().Select(Format),
             .. document.Worse is { IsEmpty: false } worse ? [Format(worse)] : (string[])[],
             .. document.Summaries.Select(Escape),
@@ -41,6 +40,9 @@ internal static class MarkdownSummary
         AppendRuns(text, result);
         return text.ToString();
     }
+
+    private static string Format(Advice next) => $"**Next step:** {Escape(next.Text)}"
+        + (next.Command is null ? "" : $"\n\n    {PrintableText.Of(next.Command)}");
 
     private static string Format(ReportSection section)
     {

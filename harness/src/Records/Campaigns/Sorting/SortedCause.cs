@@ -15,6 +15,10 @@ internal sealed record SortedCause(CauseClass Class, string LastGood, ImmutableA
         _ => Verdict.Valid,
     };
 
+    public bool IsRegression => Trials.Any(trial => trial.Result.Verdict == Verdict.Invalid);
+
+    public bool IsOld => !IsRegression && Trials.Any(trial => trial.Result.Base.Shown > 0);
+
     public string Label => Class switch
     {
         CauseClass.Grave => "always fails",

@@ -32,8 +32,9 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
             Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
-            Acceptance = AdviseApproval(),
-            Problems = Twins.Verdict == Verdict.Unknown ? [ReportItem.Problem(Verdict.Unknown, text)] : items[true],
+            Problems = Twins.Verdict == Verdict.Unknown
+                ? [ReportItem.Problem(Verdict.Unknown, text)]
+                : items[true].Select(item => item with { Next = Advise(item) }),
             Sections = TwinSections.List(Twins, items[false], names.Title, lead),
             Fields = [(names.Suite, Twins)],
         };
@@ -47,12 +48,23 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
 
     public IStageResult CopyFiles(string folder) => new AnswersResult(Twins.CopyReproductions(folder));
 
-    private (string Advice, string? Command)? AdviseApproval()
+    private Advice Advise(ReportItem failure)
     {
-        if (Twins is not { Verdict: Verdict.Invalid, Baseline: not TwinReport.Clear } || Twins.FindBroken() is not null)
-            return null;
-        return Twins.FormatApproveCommand() is { } command
-            ? ("If the changes are intended, run this on the result or its downloaded artifact:", command)
-            : ("An earlier release wrote this result. If the changes are intended, compare again, then approve.", null);
+        if (Twins.Baseline == TwinReport.Clear)
+            return new("Fix the code, or list the bug as known. To see the finding again:", failure.Command);
+        if (Twins.FindBroken() is not null)
+            return new("Fix your change: no approval can accept this finding. To see it again:", failure.Command);
+        if (Twins.FormatApproveCommand() is not { } command)
+        {
+            return new(
+                "Fix each change that you did not intend. An earlier release wrote this result, so for the others "
+                    + "compare again, then approve.",
+                null);
+        }
+
+        return new(
+            "Fix each change that you did not intend. If all are intended, approve them on this result or its "
+                + "downloaded artifact, and commit what that writes:",
+            command);
     }
 }

@@ -35,8 +35,9 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
             Fields = [("cost", Cost)],
         };
         const string Remedy = "To allow this cost, raise its budget with --cost-budget MEASURE=PERCENT.";
+        var next = new Advice("Make the build faster, or accept its cost with \"cost-budget\" in jepsen.json.", null);
         return Outcome == Verdict.Invalid
-            ? report with { Problems = report.Problems.Select(item => item with { Notes = [Remedy] }) }
+            ? report with { Problems = report.Problems.Select(item => item with { Notes = [Remedy], Next = next }) }
             : report;
     }
 

@@ -17,9 +17,6 @@ internal sealed record StageReport(string Name, ImmutableArray<StageCheck> Check
     /// <summary>One line for the report's overview, or null.</summary>
     public string? Summary { get; init; }
 
-    /// <summary>How to accept all of the stage's failures, with the command if there is one.</summary>
-    public (string Advice, string? Command)? Acceptance { get; init; }
-
     /// <summary>The stage's failed and inconclusive items.</summary>
     public IEnumerable<ReportItem> Problems
     {

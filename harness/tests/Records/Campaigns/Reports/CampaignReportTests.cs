@@ -3,7 +3,10 @@ using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Tests.Records.Reports;
+using Elastickv.Jepsen.Harness.Tests.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Reports;
 
@@ -30,7 +33,7 @@ internal sealed class CampaignReportTests
         CampaignSummary.Of(Result).Split('\n'),
         Is.SupersetOf((string[])
         [
-            "INVALID: 1 new cause; 5 runs (2 invalid, 1 valid, 1 unknown, 1 not tested).",
+            "INVALID: 1 new finding; 5 runs (2 invalid, 1 valid, 1 unknown, 1 not tested).",
             "1. an older value was served after a newer one, in 2 runs",
             "   actual: quick proof",
             "   replay: elastickv-jepsen scenario reset --seed 8",
@@ -45,7 +48,7 @@ internal sealed class CampaignReportTests
         Assert.That(CampaignSummary.Of(new CampaignResult(new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])), Is.EqualTo("VALID: 1 run (1 valid).\n"));
 
     [Test]
-    public void The_conclusion_has_at_most_36_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
+    public void The_conclusion_has_at_most_30_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
     {
         var runs = Enumerable.Range(0, 60).Select(number => CampaignSample.Run($"s{number}")).ToList();
         var outcomes = runs.Take(50).Select((run, number) => CampaignSample.Outcome(run, Verdict.Unknown) with
@@ -56,14 +59,45 @@ internal sealed class CampaignReportTests
 
         var lines = CampaignConclusion.Of(result, "folder").TrimEnd().Split('\n');
 
-        Assert.That(lines, Has.Length.AtMost(36).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
-        Assert.That(lines[^1], Does.StartWith($"INVALID: {causes} new cause").And.Contain($"60 runs ({causes} invalid"));
+        Assert.That(lines, Has.Length.AtMost(30).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
+        Assert.That(
+            lines[^1], Does.StartWith($"INVALID: {causes} new finding").And.Contain($"60 runs ({causes} invalid"));
         Assert.That(
             lines.Any(line => line.StartsWith($"{causes}. ", StringComparison.Ordinal)), Is.EqualTo(causes < 40));
         Assert.That(
             lines.Count(line => line.StartsWith("Unknown: ", StringComparison.Ordinal)),
             Is.EqualTo(causes == 1 ? 3 : 0));
     }
+
+    [Test]
+    public void The_worst_finding_and_its_command_stay_within_30_lines_and_routine_logs_go_to_the_details()
+    {
+        var life = LifeSample.Create(hasBase: true);
+        var worst = life.Differences[0] with
+        {
+            Requests = [.. Enumerable.Range(0, 40).Select(step => $"step {step}")],
+            Evidence =
+            [
+                .. Enumerable.Range(0, 20).Select(node => $"log of n{node}: failed to serve"),
+                "log of n1: 2027/01/05 16:23:51 INFO Shutting down",
+            ],
+        };
+        var others = Enumerable.Range(0, 9).Select(number => worst with { Cause = $"another {number}" });
+        var result = Result with { Stages = [new AnswersResult(life with { Differences = [worst, .. others] })] };
+
+        var screen = CampaignConclusion.Of(result, "folder");
+
+        Assert.That(screen.TrimEnd().Split('\n'), Has.Length.AtMost(30));
+        Assert.That(screen, Does.Match("(?s)^1. .*does not serve.*step 39.*actual:.*Next step: Fix your change"));
+        Assert.That(new[] { screen, MarkdownSummary.Of(result) }, Has.None.Contains("Shutting down"));
+        Assert.That(CampaignPage.Format(result), Does.Match("Routine log lines.*Shutting down"));
+    }
+
+    [TestCase(Verdict.Valid, ExpectedResult = null)]
+    [TestCase(Verdict.Invalid, ExpectedResult = "elastickv-jepsen explain store/reset")]
+    [TestCase(null, ExpectedResult = "elastickv-jepsen scenario reset --seed 7")]
+    public string? The_next_step_follows_from_the_worst_finding(Verdict? verdict) => new CampaignDocument(
+        new(new Campaign("nightly", IsComplete: false, [Bad]), [CampaignSample.Outcome(Bad, verdict)])).Next?.Command;
 
     [Test]
     public void JUnit_has_a_case_for_each_scenario_and_checker_whatever_the_seed()
@@ -125,7 +159,7 @@ internal sealed class CampaignReportTests
             MarkdownSummary.Of(known), Does.StartWith("## What is new? No new bug\n\nnightly: VALID: only known issues"));
         Assert.That(
             MarkdownSummary.Of(mixed),
-            Does.Match("(?s)INVALID: 1 new cause.*n2 returned A.*Known bugs seen: U-03"));
+            Does.Match("(?s)INVALID: 1 new finding.*n2 returned A.*Known bugs seen: U-03"));
         Assert.That(
             CampaignConclusion.Of(mixed, "store"),
             Does.Match("(?s)^1. a stale read.*Known bugs seen: U-03.\n"));
@@ -141,7 +175,7 @@ internal sealed class CampaignReportTests
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));
 
-        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new cause; 1 run")
+        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new finding; 1 run")
             .And.Contains("<pre>\nactual: slow | &lt;b>proof&lt;/b>\n")
             .And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }

@@ -114,7 +114,7 @@ internal sealed class CauseSortingTests : IDisposable
     {
         LastGoodResult.Delete(Store("1/1", ["nan-score"], (Nan, OnBoth)).Root);
 
-        Assert.That(CampaignHeadline.Of(Merge()), Does.StartWith("INVALID: 1 new cause;"));
+        Assert.That(CampaignHeadline.Of(Merge()), Does.StartWith("INVALID: 1 new finding;"));
     }
 
     [Test]

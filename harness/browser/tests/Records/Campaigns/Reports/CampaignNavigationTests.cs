@@ -84,7 +84,7 @@ internal sealed class CampaignNavigationTests : IDisposable
         await page.SetContentAsync(CampaignPage.Format(result));
 
         Assert.That(
-            [await page.TextContentAsync("main"), MarkdownSummary.Of(result), CampaignSummary.Of(result)],
+            new[] { await page.TextContentAsync("main"), MarkdownSummary.Of(result), CampaignSummary.Of(result) },
             Has.All.Match($"(?s){(isOld ? "compare again, then approve" : @"approve \./merged")}.*SET k v")
                 .And.None.Contains("/ci/"));
     }
@@ -97,7 +97,7 @@ internal sealed class CampaignNavigationTests : IDisposable
         outcome = outcome with
         {
             Entry = outcome.Entry with { Folder = $"/ci/job/store/{Run}" },
-            Judgement = outcome.Judgement! with { SeenOnce = SEEN },
+            Judgement = outcome.Judgement! with { SeenOnce = new([], Accepted: false) },
         };
         var build = new RunSubject(RunSubject.ProcessDriver, "elastickv") { IsNamed = true };
         var gate = new CampaignResult(new("gate", IsComplete: true, [run]) { Tested = new([build], null) }, [outcome]);

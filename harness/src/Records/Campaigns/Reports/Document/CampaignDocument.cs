@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -36,21 +37,20 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
     public List<ReportItem> Problems { get; } = CampaignProblems.List(result);
 
     /// <summary>
-    /// One-line summaries of the campaign's stages, its changes since the baseline, and bugs that no known issue
-    /// covers.
+    /// One line each on the changes since the baseline, on bugs that no known issue covers and, if the campaign has
+    /// passed, on its stages.
     /// </summary>
-    public IEnumerable<string> Summaries => result.StageReports.Select(stage => stage.Summary)
+    public IEnumerable<string> Summaries => (result.Verdict == Verdict.Valid ? StageSummaries : [])
         .Append(BaselineChange.Of(result) is { } change ? $"Since the baseline: {change.Counts}" : null)
         .Concat(BugSections.DescribeShared(result).Items.Take(MaxShared).Select(bug => $"Not listed: {bug.Text}"))
         .OfType<string>();
 
-    /// <summary>How to accept the failures that need only an approval.</summary>
-    public IEnumerable<(string Advice, string? Command)> Acceptances =>
-        result.StageReports.Select(stage => stage.Acceptance).OfType<(string, string?)>().Distinct();
+    public Advice? Next => NextStep.Choose(result, Problems);
 
-    /// <summary>The <see cref="Acceptances"/> for a reader on another machine.</summary>
-    public IEnumerable<(string Advice, string? Command)> PortableAcceptances => Acceptances.Select(one =>
-        (one.Advice, one.Command is null ? null : PortableCommand.Format(one.Command, Environment.CurrentDirectory)));
+    /// <summary>The <see cref="Next"/> step for a reader on another machine.</summary>
+    public Advice? PortableNext => Next is { Command: { } command } next
+        ? next with { Command = PortableCommand.Format(command, Environment.CurrentDirectory) }
+        : Next;
 
     /// <summary>What is worse than in the baseline; empty unless the report is about a release.</summary>
     public ReportSection Worse => WorseSection.Describe(result);
@@ -65,6 +65,8 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
     public ReportSection Harms => HarmSection.Describe(result);
 
     public ReportSection Disk => StolenDisk.Describe(result, Promises);
+
+    private IEnumerable<string> StageSummaries => result.StageReports.Select(stage => stage.Summary).OfType<string>();
 
     /// <summary>Returns the sections for failures and inconclusive results, with portable replay commands.</summary>
     public IEnumerable<ReportSection> ListProblems() =>
@@ -86,6 +88,7 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
         List<ReportSection> sections =
         [
             .. IsAboutRelease ? PromiseSections.List(Campaign, Promises) : [Tested],
+            ReportSection.Of(("Other tests", [.. StageSummaries.Except(Summaries, StringComparer.Ordinal)])),
             BugSections.DescribeShared(result),
             .. result.StageReports.SelectMany(stage => stage.Sections)
                 .Select(section => section with { Items = [.. section.Items.Select(MakePortable)] }),

@@ -1,8 +1,12 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -34,7 +38,8 @@ internal static class CampaignProblems
             .. result.Incomplete.Concat(UntestedFeatures.List(result))
                 .Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
         ];
-        var bugs = Group([.. result.StageReports.SelectMany(stage => stage.Problems)], causes.Select(Describe));
+        var bugs = Group([.. result.StageReports.SelectMany(stage => stage.Problems)], causes.Select(Describe))
+            .Select(bug => NameChangedCode(bug, result.Find<PointsResult>()?.Points.Change));
         return
         [
             .. bugs.Concat(others).OrderByDescending(item => item.Tone)
@@ -76,7 +81,20 @@ internal static class CampaignProblems
                 .. cause.Requests is { Command: var command } ? [$"requests: {command}"] : (string[])[],
             ],
             Command = cause.Quickest.Run.Command,
+            Next = NextStep.Choose(cause, verdict),
         };
+    }
+
+    /// <summary>Adds the changed functions that a failure's test has executed, unless a life has named them.</summary>
+    private static ReportItem NameChangedCode(ReportItem item, ChangeReport? change)
+    {
+        if (change is null || item is not { Tone: Tone.Bad, Command: not null }
+            || item.Evidence.Any(line => line.StartsWith(ChangedCode.Label, StringComparison.Ordinal)))
+            return item;
+        var lines = change.FunctionsByRun.TryGetValue(RunLocator.Label(item.Files ?? ""), out var functions)
+            ? ChangedCode.Format(functions)
+            : ChangedCode.Format(change.ScriptedFunctions, " in this or another scripted test");
+        return item with { Evidence = item.Evidence.AddRange(lines) };
     }
 
     private static ReportItem DescribeWarning(CampaignCause cause, CampaignResult result)
@@ -115,6 +133,7 @@ internal static class CampaignProblems
             Files = run.Entry.Folder,
             Meaning = NameShard(run),
             Notes = [.. UnknownReason.FindAll(run.Outcome).Take(1).Select(reason => $"Next: {reason.Next}")],
+            Next = UnknownReason.FindAll(run.Outcome) is [var first, ..] ? new(first.Next, run.Run.Command) : null,
             Command = run.Run.Command,
         };
 }
