@@ -5,6 +5,7 @@ internal static class EnvelopeKinds
 {
     public static readonly FindingKind RebadgedRow = new(
         "rebadged-row",
+        Harm.LosesData,
         "a row is marked as cleartext, but holds an envelope",
         "a row's header says whether its value is encrypted")
     {
@@ -19,13 +20,14 @@ internal static class EnvelopeKinds
     };
 
     public static readonly FindingKind EnvelopeShort = new(
-        "envelope-short", "an envelope is truncated", "an envelope holds a header, a nonce and a tag")
+        "envelope-short", Harm.LosesData, "an envelope is truncated", "an envelope holds a header, a nonce and a tag")
     {
         Meaning = "Encrypted rows are too short to hold an envelope: their values are lost.",
     };
 
     public static readonly FindingKind EnvelopeFlag = new(
         "envelope-flag",
+        Harm.LosesData,
         "an envelope has an invalid flag byte",
         "an envelope sets only the flags that its version defines")
     {
@@ -34,6 +36,7 @@ internal static class EnvelopeKinds
 
     public static readonly FindingKind EnvelopeCompression = new(
         "envelope-compression",
+        Harm.LosesData,
         "an envelope is marked as compressed, but is not",
         "the compression flag describes the plaintext")
     {
@@ -41,25 +44,34 @@ internal static class EnvelopeKinds
     };
 
     public static readonly FindingKind RowFlags = new(
-        "row-flags", "a row has wrong header flags", "a row's flags are valid and say whether its value is encrypted")
+        "row-flags",
+        Harm.LosesData,
+        "a row has wrong header flags",
+        "a row's flags are valid and say whether its value is encrypted")
     {
         Meaning = "Rows have invalid state bits: a node must refuse to serve them.",
     };
 
     public static readonly FindingKind RowIllegal = new(
-        "row-illegal", "a store holds a row with an invalid key", "every row is a version of a key, or known metadata")
+        "row-illegal",
+        Harm.LosesData,
+        "a store holds a row with an invalid key",
+        "every row is a version of a key, or known metadata")
     {
         Meaning = "The store contains rows of an unknown format.",
     };
 
     public static readonly FindingKind WrongClaim = new(
-        "wrong-claim", "a disk contradicts a line of your formats file", "rows and files are as their lines say")
+        "wrong-claim",
+        Harm.LosesData,
+        "a disk contradicts a line of your formats file",
+        "rows and files are as their lines say")
     {
         Meaning = "Rows or files are not as a line of --formats says: correct the line or the node.",
     };
 
     public static readonly FindingKind TombstoneBody = new(
-        "tombstone-body", "a tombstone has a body", "a tombstone carries no value")
+        "tombstone-body", Harm.ExposesData, "a tombstone has a body", "a tombstone carries no value")
     {
         Meaning = "Tombstones contain data.",
     };
@@ -71,6 +83,7 @@ internal static class EnvelopeKinds
 
     public static readonly FindingKind EntryCorrupt = new(
         "entry-corrupt",
+        Harm.LosesData,
         "the Raft log holds a corrupt entry that no node proposed",
         "a torn or damaged record is discarded or refused, and never replicated as an entry")
     {
@@ -79,6 +92,7 @@ internal static class EnvelopeKinds
 
     public static readonly FindingKind FramingIllegal = new(
         "framing-illegal",
+        Harm.LosesData,
         "a Raft entry has an invalid framing header",
         "every Raft entry starts with a valid framing header")
     {
@@ -87,6 +101,7 @@ internal static class EnvelopeKinds
 
     public static readonly FindingKind FramingSealed = new(
         "framing-sealed",
+        Harm.LosesData,
         "a Raft entry's framing header is encrypted",
         "only the payload of a Raft entry is encrypted")
     {
@@ -94,13 +109,17 @@ internal static class EnvelopeKinds
     };
 
     public static readonly FindingKind OpcodeReserved = new(
-        "opcode-reserved", "a Raft entry has a reserved or invalid opcode", "every Raft entry has a defined opcode")
+        "opcode-reserved",
+        Harm.LosesData,
+        "a Raft entry has a reserved or invalid opcode",
+        "every Raft entry has a defined opcode")
     {
         Meaning = "Log entries have reserved opcodes, on which nodes must halt.",
     };
 
     public static readonly FindingKind KeyUnknown = new(
         "key-unknown",
+        Harm.LosesData,
         "data is encrypted under a key that no sidecar lists",
         "every envelope names a key that the sidecars list")
     {
@@ -114,7 +133,10 @@ internal static class EnvelopeKinds
     };
 
     public static readonly FindingKind KeyUnwrap = new(
-        "key-unwrap", "a DEK in a sidecar does not unwrap under the KEK", "the KEK unwraps every DEK in every sidecar")
+        "key-unwrap",
+        Harm.LosesData,
+        "a DEK in a sidecar does not unwrap under the KEK",
+        "the KEK unwraps every DEK in every sidecar")
     {
         Meaning = "Data keys cannot be unwrapped with the KEK: the data that they protect is lost.",
     };
@@ -131,6 +153,7 @@ internal static class EnvelopeKinds
 
     public static readonly FindingKind ForeignValue = new(
         "foreign-value",
+        Harm.LosesData,
         "a row holds a value that no client wrote to its key",
         "a row holds only values that were written to its key")
     {
@@ -147,6 +170,7 @@ internal static class EnvelopeKinds
 
     public static readonly FindingKind KeyTooEarly = new(
         "key-too-early",
+        Harm.LosesData,
         "a key was used before its rotation was committed",
         "a key encrypts only what follows its Raft entry")
     {

@@ -22,6 +22,7 @@ internal static class EvidenceKinds
 
     public static readonly FindingKind SidecarVersion = new(
         "sidecar-version",
+        Harm.StopsNodes,
         "a sidecar has an unknown format version",
         "a sidecar has a version that the suite can read")
     {
@@ -31,6 +32,7 @@ internal static class EvidenceKinds
 
     public static readonly FindingKind EnvelopeVersion = new(
         "envelope-version",
+        Harm.LosesData,
         "an envelope has the wrong version byte",
         "an envelope carries the version of the format that it uses")
     {
@@ -144,6 +146,7 @@ internal static class EvidenceKinds
 
     public static readonly FindingKind BytesUnexplained = new(
         "bytes-unexplained",
+        Harm.ExposesData,
         "a data folder holds bytes that belong to no known format",
         "every byte in a data folder belongs to a known file format")
     {

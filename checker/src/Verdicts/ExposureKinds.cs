@@ -10,7 +10,10 @@ internal static class ExposureKinds
     };
 
     public static readonly FindingKind KeyGuessable = new(
-        "key-guessable", "a data key is not random", "a data key is 32 bytes from a cryptographic random source")
+        "key-guessable",
+        Harm.ExposesData,
+        "a data key is not random",
+        "a data key is 32 bytes from a cryptographic random source")
     {
         Meaning = "A data key is not random: anyone who guesses it can decrypt the data that it protects.",
     };
@@ -22,13 +25,14 @@ internal static class ExposureKinds
     };
 
     public static readonly FindingKind KeyReused = new(
-        "key-reused", "two key ids have the same key material", "every DEK is generated afresh")
+        "key-reused", Harm.ExposesData, "two key ids have the same key material", "every DEK is generated afresh")
     {
         Meaning = "One key has several ids, so nonces that look distinct may collide.",
     };
 
     public static readonly FindingKind SharedCiphertext = new(
         "shared-ciphertext",
+        Harm.ExposesData,
         "a node stores ciphertext with another node's nonces",
         "a node encrypts the rows that it applies itself")
     {
@@ -37,6 +41,7 @@ internal static class ExposureKinds
 
     public static readonly FindingKind RegistryCollision = new(
         "registry-collision",
+        Harm.ExposesData,
         "two nodes share a node id in their nonces",
         "the writer registry gives each short node id to one node")
     {
@@ -64,18 +69,26 @@ internal static class ExposureKinds
     };
 
     public static readonly FindingKind KeyPartReadable = new(
-        "key-part-readable", "user data is readable in row keys", "no user data is in cleartext on a disk");
+        "key-part-readable",
+        Harm.ExposesData,
+        "user data is readable in row keys",
+        "no user data is in cleartext on a disk");
 
     public static readonly FindingKind RewriteIncomplete = new(
         "rewrite-incomplete",
+        Harm.ExposesData,
         "a finished rewrite left rows behind",
         "after a rewrite, every version in every group is encrypted under the active key");
 
     public static readonly FindingKind LeftBehind = new(
-        "left-behind", "old cleartext is left over after a rewrite", "rewritten data leaves no cleartext behind");
+        "left-behind",
+        Harm.ExposesData,
+        "old cleartext is left over after a rewrite",
+        "rewritten data leaves no cleartext behind");
 
     public static readonly FindingKind FormerKeyCopied = new(
         "former-key-copied",
+        Harm.ExposesData,
         "a file keeps a key that the sidecar has given up",
         "a retired key, or a key under a replaced KEK, remains only in logs, stores and snapshots");
 }

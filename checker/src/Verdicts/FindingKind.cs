@@ -11,8 +11,8 @@ internal sealed class FindingKind(string name, Mechanism? mechanism = null)
     /// <summary>Declares a violation kind with its own failure mode of the same name.</summary>
     /// <param name="what">What went wrong, as a clause.</param>
     /// <param name="expected">What a correct node does instead, as a clause.</param>
-    public FindingKind(string name, string what, string expected)
-        : this(name, new Mechanism(name, what, expected))
+    public FindingKind(string name, Harm harm, string what, string expected)
+        : this(name, new Mechanism(name, harm, what, expected))
     {
     }
 

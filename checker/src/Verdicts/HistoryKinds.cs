@@ -11,6 +11,7 @@ internal static class HistoryKinds
 
     public static readonly FindingKind ObjectLost = new(
         "object-lost",
+        Harm.LosesData,
         "an object has lost its contents",
         "after a failed write, an object has its old or its new contents");
     public static readonly FindingKind Lost = new("lost", RankedMechanisms.WriteLost);
@@ -73,6 +74,7 @@ internal static class HistoryKinds
 
     public static readonly FindingKind DequeuedTwice = new(
         "dequeued-twice",
+        Harm.WrongAnswer,
         "an element was dequeued twice",
         "an element that was enqueued once is dequeued at most once")
     {
@@ -80,10 +82,11 @@ internal static class HistoryKinds
     };
 
     public static readonly FindingKind DuplicateId = new(
-        "duplicate-id", "two requests were given the same id", "every generated id is unique");
+        "duplicate-id", Harm.WrongAnswer, "two requests were given the same id", "every generated id is unique");
 
     public static readonly FindingKind IncompatibleReads = new(
         "incompatible-reads",
+        Harm.WrongAnswer,
         "two reads contradict each other",
         "of two reads of data that only grows, one includes the other")
     {
@@ -92,6 +95,7 @@ internal static class HistoryKinds
 
     public static readonly FindingKind NotEmpty = new(
         "not-empty",
+        Harm.WrongAnswer,
         "a queue that held an element was reported empty",
         "a dequeue returns an element if the queue has one")
     {
@@ -100,6 +104,7 @@ internal static class HistoryKinds
 
     public static readonly FindingKind WrittenTwice = new(
         "written-twice",
+        Harm.WrongAnswer,
         "the history writes the same value twice",
         "every write has a unique value, so that reads can be traced");
 

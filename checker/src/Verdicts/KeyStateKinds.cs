@@ -4,13 +4,17 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 internal static class KeyStateKinds
 {
     public static readonly FindingKind EpochFell = new(
-        "epoch-fell", "a writer's registered epoch decreased", "a writer's registered epoch never decreases")
+        "epoch-fell",
+        Harm.ExposesData,
+        "a writer's registered epoch decreased",
+        "a writer's registered epoch never decreases")
     {
         Meaning = "A writer's epoch went backwards: its nonces will repeat.",
     };
 
     public static readonly FindingKind EpochBehind = new(
         "epoch-behind",
+        Harm.ExposesData,
         "a sidecar's epoch is below the registered one",
         "a node's epoch is never below its registered epoch")
     {
@@ -24,6 +28,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind NonceTooEarly = new(
         "nonce-too-early",
+        Harm.ExposesData,
         "a node encrypted before it had registered its epoch",
         "a node registers its epoch before it uses it")
     {
@@ -44,13 +49,17 @@ internal static class KeyStateKinds
     };
 
     public static readonly FindingKind RegistryLost = new(
-        "registry-lost", "the writer registry lost a row", "a registration is kept until its key is retired")
+        "registry-lost",
+        Harm.StopsNodes,
+        "the writer registry lost a row",
+        "a registration is kept until its key is retired")
     {
         Meaning = "The writer registry lost rows: a rolled-back epoch would go unnoticed.",
     };
 
     public static readonly FindingKind RegistryNode = new(
         "registry-node",
+        Harm.Minor,
         "a registry row's short and full node ids disagree",
         "a short node id is the low 16 bits of the full id")
     {
@@ -59,6 +68,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind RegistryEpochs = new(
         "registry-epochs",
+        Harm.Minor,
         "a registry row's last epoch is below its first",
         "a writer's last epoch is at least its first")
     {
@@ -67,6 +77,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind RegistryStray = new(
         "registry-stray",
+        Harm.Minor,
         "the writer registry names an unknown or retired key",
         "the registry has writers only under keys that exist")
     {
@@ -75,6 +86,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind RegistryMalformed = new(
         "registry-malformed",
+        Harm.StopsNodes,
         "a row of the writer registry is malformed",
         "every registry row has the specified format")
     {
@@ -83,6 +95,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind SidecarFell = new(
         "sidecar-fell",
+        Harm.LosesData,
         "a sidecar went back to an earlier state",
         "a sidecar's epochs, indexes and cutovers never go back")
     {
@@ -91,6 +104,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind SidecarIllegal = new(
         "sidecar-illegal",
+        Harm.StopsNodes,
         "a sidecar is unreadable or inconsistent",
         "a sidecar is always a complete and consistent file")
     {
@@ -99,6 +113,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind SidecarMissing = new(
         "sidecar-missing",
+        Harm.ExposesData,
         "a node has no sidecar after the bootstrap",
         "every member has a sidecar once the keys are bootstrapped")
     {
@@ -114,6 +129,7 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind SidecarBehind = new(
         "sidecar-behind",
+        Harm.LosesData,
         "a sidecar lacks a committed rollout step",
         "every sidecar records each committed rollout step")
     {
@@ -122,7 +138,7 @@ internal static class KeyStateKinds
     };
 
     public static readonly FindingKind SidecarMode = new(
-        "sidecar-mode", "a sidecar has the wrong file mode", "a sidecar has mode 600")
+        "sidecar-mode", Harm.ExposesData, "a sidecar has the wrong file mode", "a sidecar has mode 600")
     {
         Meaning = "A sidecar's file mode is not 600: other users may be able to read it.",
     };
@@ -135,22 +151,28 @@ internal static class KeyStateKinds
 
     public static readonly FindingKind RetiredKeyNeeded = new(
         "retired-key-needed",
+        Harm.LosesData,
         "a key was retired while a node still needs it",
         "a key is retired only once no store, newest snapshot or later log entry is encrypted under it");
 
     public static readonly FindingKind RetiredKeyKept = new(
-        "retired-key-kept", "a node keeps a retired key", "a retirement removes the key from every sidecar");
+        "retired-key-kept",
+        Harm.ExposesData,
+        "a node keeps a retired key",
+        "a retirement removes the key from every sidecar");
 
     public static readonly FindingKind RetirementMissed = new(
         "retirement-missed",
+        Harm.ExposesData,
         "a node that caught up by snapshot missed a retirement",
         "a retirement removes the key from every sidecar");
 
     public static readonly FindingKind KeyChanged = new(
-        "key-changed", "a rewrap changed a data key", "a rewrap changes only the wrapping of a key");
+        "key-changed", Harm.LosesData, "a rewrap changed a data key", "a rewrap changes only the wrapping of a key");
 
     public static readonly FindingKind RegistryNotLogged = new(
         "registry-not-logged",
+        Harm.Minor,
         "the writer registry has a row that no Raft entry wrote",
         "writers register only through the Raft log");
 }

@@ -32,21 +32,29 @@ internal static class MechanismCatalogue
     /// </summary>
     public static Mechanism NodeBehind { get; } = new(
         "node-behind",
+        Harm.WrongAnswer,
         "one node served older values than the others",
         "a lagging node forwards the read to the leader or returns an error",
         MechanismScope.Key);
 
     public static ImmutableArray<Mechanism> All { get; } = [.. KindCatalogue.Read<Mechanism>(typeof(RankedMechanisms))];
 
-    /// <summary>The names of all failure modes that a violation can have.</summary>
-    public static ImmutableSortedSet<string> Names { get; } =
-        ImmutableSortedSet.CreateRange(
-            StringComparer.Ordinal,
-            KindCatalogue.All.Select(kind => kind.Mechanism?.Name).OfType<string>().Append(NodeBehind.Name));
+    /// <summary>All failure modes that a violation can have, by their names.</summary>
+    public static ImmutableSortedDictionary<string, Mechanism> ByName { get; } = KindCatalogue.All
+        .Select(kind => kind.Mechanism).OfType<Mechanism>().Append(NodeBehind).Distinct()
+        .ToImmutableSortedDictionary(mechanism => mechanism.Name, mechanism => mechanism, StringComparer.Ordinal);
+
+    public static ImmutableSortedSet<string> Names { get; } = ByName.Keys.ToImmutableSortedSet(StringComparer.Ordinal);
+
+    /// <summary>Returns a failure mode's harm. Those of users' checkers count as wrong answers.</summary>
+    /// <param name="signature">A signature or a mechanism.</param>
+    public static Harm HarmOf(string signature) => NameIn(signature) == Cause.NodeDown
+        ? Harm.StopsNodes
+        : ByName.GetValueOrDefault(NameIn(signature))?.Harm ?? Harm.WrongAnswer;
 
     /// <summary>Returns a finding kind's failure mode, creating one named after the kind if none is declared.</summary>
     public static Mechanism Of(string kind) =>
-        KindCatalogue.Of(kind).Mechanism ?? new Mechanism(kind, kind.Replace('-', ' '), Expected: null);
+        KindCatalogue.Of(kind).Mechanism ?? new(kind, Harm.WrongAnswer, kind.Replace('-', ' '), Expected: null);
 
     /// <summary>Checks whether a finding reports a sidecar that is missing a key change.</summary>
     public static bool IsSidecarLag(Finding finding) => KindCatalogue.Of(finding.Kind).IsSidecarLag;

@@ -10,6 +10,7 @@ internal static class ReplicaKinds
 
     public static readonly FindingKind SidecarNotAsLogged = new(
         "sidecar-not-as-logged",
+        Harm.LosesData,
         "a sidecar disagrees with the Raft log",
         "a sidecar records the keys and cutovers in its Raft log")
     {
@@ -70,11 +71,13 @@ internal static class ReplicaKinds
 
     public static readonly FindingKind LiveValueCollected = new(
         "live-value-collected",
+        Harm.LosesData,
         "the collector of old versions removed a live value",
         "the newest version of a key is kept, however old it is");
 
     public static readonly FindingKind DeletionCollected = new(
         "deletion-collected",
+        Harm.LosesData,
         "the collector of old versions brought a deleted value back",
         "a deletion is kept for as long as a value that it hides");
 }

@@ -22,6 +22,7 @@ internal static class RunKinds
 
     public static readonly FindingKind Leftover = new(
         "leftover",
+        Harm.ExposesData,
         "a temporary copy of data outlives a crash",
         "a node that starts removes the temporary stores, snapshots and sidecars of its earlier processes");
 
@@ -43,6 +44,7 @@ internal static class RunKinds
 
     public static readonly FindingKind NeedsOneLeader = new(
         "needs-one-leader",
+        Harm.StopsNodes,
         "clients are served only while one node leads every Raft group",
         "any node may lead any group")
     {
@@ -50,23 +52,29 @@ internal static class RunKinds
     };
 
     public static readonly FindingKind PanicRecovered = new(
-        "panic-recovered", "a node panicked and kept running", "no request or background task panics");
+        "panic-recovered", Harm.Minor, "a node panicked and kept running", "no request or background task panics");
 
     public static readonly FindingKind CommittedWithoutQuorum = new(
         "committed-without-quorum",
+        Harm.LosesData,
         "a leader committed entries that no majority of the voters holds",
         "only voters count towards a quorum");
 
     public static readonly FindingKind RemovedMemberLeads = new(
         "removed-member-leads",
+        Harm.WrongAnswer,
         "a leader keeps leading after its removal",
         "a leader steps down once it has applied its own removal");
 
     public static readonly FindingKind PromiseBroken = new(
-        "promise-broken", "a promise of the design was broken", "a node keeps each promise in docs/promises.md");
+        "promise-broken",
+        Harm.WrongAnswer,
+        "a promise of the design was broken",
+        "a node keeps each promise in docs/promises.md");
 
     public static readonly FindingKind WrongRefusal = new(
         "wrong-refusal",
+        Harm.Minor,
         "a refusal has the wrong reason, so its guard may be missing",
         "each guard refuses with its own reason")
     {
@@ -75,9 +83,13 @@ internal static class RunKinds
 
     public static readonly FindingKind StepRefused = new(
         "step-refused",
+        Harm.StopsNodes,
         "a healthy cluster keeps refusing a legal step",
         "a healthy cluster carries out every legal key operation");
 
     public static readonly FindingKind DataRace = new(
-        "data-race", "goroutines race on shared memory", "accesses to shared memory are synchronized");
+        "data-race",
+        Harm.WrongAnswer,
+        "goroutines race on shared memory",
+        "accesses to shared memory are synchronized");
 }

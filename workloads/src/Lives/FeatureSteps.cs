@@ -29,7 +29,7 @@ internal static class FeatureSteps
         Create("restart old-kek", "restart the follower with only the old KEK", Start(new() { Keks = KekFiles.First }))
             with { NeedsPair = true },
         Create("restart same-kek", "give the follower its old KEK as the next", Start(new() { Keks = KekFiles.Twice }))
-            with { NeedsPair = true, IsFault = true },
+            with { NeedsPair = true, IsFault = true, IsUnusedSetting = true },
         Create(
             "restart budgeted",
             $"restart with a budget of {FeatureStep.Spend.Budget} writes",

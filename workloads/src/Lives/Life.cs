@@ -226,6 +226,10 @@ internal sealed class Life
     public List<Life> ListFaults() =>
         [.. ListPrefixes().AsEnumerable().Reverse().TakeWhile(life => life.IsDamaged).Where(life => life.Step.IsFault)];
 
+    /// <summary>Checks whether a build is damaged, given the faults that it has shrugged off.</summary>
+    public bool IsDamagedUnless(Predicate<Life> isRepelled) =>
+        IsDamaged && ListFaults().Exists(fault => !fault.Step.IsHarmless && !isRepelled(fault));
+
     /// <summary>Checks whether any step later than step <c>after</c> has this name or first word.</summary>
     public bool Has(string step, int after = -1) =>
         Depth > after && (Step.Name == step || Step.Verb == step || Parent?.Has(step, after) == true);

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.IO.Compression;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -23,6 +25,9 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class LifeLog : IDisposable
 {
     public const string FileName = "lives.jsonl.gz", FindingsFolder = "lives-findings";
+
+    /// <summary>The doubt of a log that lacks its summary.</summary>
+    public const string Interrupted = "the lives were interrupted";
 
     private const int Version = 1;
 
@@ -77,15 +82,15 @@ internal sealed class LifeLog : IDisposable
         try
         {
             using var file = new StreamReader(new GZipStream(File.OpenRead(path), CompressionMode.Decompress));
-            var first = JsonNode.Parse(file.ReadLine() ?? "")?["header"];
-            if (first?["version"]?.GetValue<int>() is not Version)
+            var first = file.ReadLine() ?? "";
+            if (JsonNode.Parse(first)?["header"]?["version"]?.GetValue<int>() is not Version)
                 throw new FormatException($"it is not a log of lives in version {Version}");
-            var header = first.Deserialize<Header>(Json)!;
+            var header = Read(first).Header!;
             var approvals =
                 approved?.Lines ?? [.. header.ApprovalLines.Select(ApprovalLine.Parse).OfType<ApprovalLine>()];
             var findings = new LifeFindings(ChooseBugs(header, bugs), approvals);
             var lives = new Dictionary<string, Life>(StringComparer.Ordinal);
-            var summary = header.Report with { Doubts = ["the lives were interrupted"] };
+            var summary = header.Report with { Doubts = [Interrupted] };
 
             // A kill can cut the last line short.
             for (string? text = file.ReadLine(), next; text is not null; text = next)
@@ -93,10 +98,11 @@ internal sealed class LifeLog : IDisposable
                 number++;
                 if ((next = file.ReadLine()) is null && !text.StartsWith("{\"summary\"", StringComparison.Ordinal))
                     break;
-                var line = JsonSerializer.Deserialize<Line>(text, Json);
-                summary = line?.Summary ?? summary;
+                var line = Read(text);
                 if (line is { Life: { } life, Candidate: { } now })
                     findings.Add(new(Parse(life, lives), line.Base?.Load(), now.Load(), line.Kind));
+                else
+                    summary = line.Summary ?? throw new FormatException("a trial lacks its life or its outcome");
             }
 
             var report = new LifeReport(findings, header.Report, approvals)
@@ -106,8 +112,8 @@ internal sealed class LifeLog : IDisposable
             };
             return report.AddTo(summary);
         }
-        catch (Exception error)
-            when (error is JsonException or FormatException or InvalidDataException or InvalidOperationException)
+        catch (Exception error) when (error is JsonException or FormatException or InvalidDataException
+            or InvalidOperationException or NotSupportedException)
         {
             throw new MalformedInputException(
                 path, number, $"cannot be judged, because {error.Message.TrimEnd('.')}: run the lives again", error);
@@ -145,6 +151,8 @@ internal sealed class LifeLog : IDisposable
     }
 
     public void Dispose() => _file.Dispose();
+
+    private static Line Read(string text) => StoredJson.Parse<Line>(Encoding.UTF8.GetBytes(text), Json);
 
     /// <summary>Takes the bugs that the comparison saw fixed from the given list, since it may correct them.</summary>
     private static LifeBugs ChooseBugs(Header header, LifeBugs? given)
@@ -232,7 +240,13 @@ internal sealed class LifeLog : IDisposable
                 Errors = [.. Exits.Select(exit => new NodeError(exit.Text, exit.Signature) { IsCrash = exit.IsCrash })],
             };
             outcome.Evidence.AddLines(Evidence);
-            return Seen.Facts.Aggregate(outcome, (all, field) => all.Add(field.Key, field.Value));
+            foreach (var (field, facts) in Seen.Facts)
+                outcome.Add(LifeOutcome.Fields.Contains(field) ? field : throw Reject(field), facts);
+            return outcome[LifeOutcome.Violations].FirstOrDefault(one => LifeViolations.Rank(one) < 0) is { } unknown
+                ? throw Reject(unknown)
+                : outcome;
+
+            static FormatException Reject(string name) => new($"this release does not know {LifeSyntax.Quote(name)}");
         }
     }
 }

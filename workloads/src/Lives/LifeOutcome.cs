@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -39,6 +40,12 @@ internal sealed class LifeOutcome
     /// <summary>Whether the machine was behind during this build's trial, so that its silence proves nothing.</summary>
     public bool IsStarved { get; set; }
 
+    /// <summary>Whether a listed race has ended a node other than the one whose exit is reported.</summary>
+    public bool IsStruckByRace { get; set; }
+
+    /// <summary>Whether the trial did not test its step. What disks and wrong replies prove still counts.</summary>
+    public bool IsVoid => IsStarved || IsStruckByRace || this[Missed].Count > 0;
+
     public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
 
     public bool IsUnsupported => this[Answer].Contains(Unimplemented);
@@ -70,15 +77,26 @@ internal sealed class LifeOutcome
         return this;
     }
 
-    /// <summary>Adds violations for nodes that exited or stalled, and removes timing-dependent observations.</summary>
-    public LifeOutcome Complete(Life life)
+    /// <summary>Checks whether a fault leaves a running node undamaged, as a refused call does.</summary>
+    public bool Repels(LifeStep fault) => fault.IsUnusedSetting || (fault.Action is KeyCall && IsRefused
+        && this[Stuck].Count == 0 && !this[Answer].Any(StepCourse.IsUnanswered));
+
+    /// <summary>Adds the violations of nodes that have exited or stalled. A damaged one may, but not crash.</summary>
+    public void AddOutages(Life life, bool isDamaged)
     {
         Add(Violations, this[Peer].Where(IsExit).Select(text => $"{LifeViolations.PeerStops}: {text[Exits.Length..]}"));
-        if (!life.IsDamaged && Exit is not null)
-            Add(Violations, $"{LifeViolations.Stops}: {Exit}");
-        else if (!life.IsDamaged && !HasExit && this[Stuck].Count + this[Writes].Count > 0)
+        if (Exit is not null && (!isDamaged || HasCrashed))
+            Add(Violations, $"{(isDamaged ? LifeViolations.Crashes : LifeViolations.Stops)}: {Exit}");
+        else if (!isDamaged && !HasExit && this[Stuck].Count + this[Writes].Count > 0)
             Add(Violations, LifeViolations.NotServing);
         _facts[Violations].ExceptWith(life.ListFaults().Select(fault => fault.Step.Edit?.Causes).OfType<string>());
+    }
+
+    /// <summary>Adds the outages, and removes timing-dependent observations.</summary>
+    /// <param name="isDamaged">Null if the node has repelled none of the life's faults.</param>
+    public LifeOutcome Complete(Life life, bool? isDamaged = null)
+    {
+        AddOutages(life, isDamaged ?? life.IsDamaged);
         foreach (var answer in IsRefused ? this[Answer] : ImmutableHashSet<string>.Empty)
             Evidence.AddFailure(life.Step.Name, answer);
         foreach (var pending in this[Stuck])

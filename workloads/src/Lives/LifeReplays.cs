@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives.Review;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -67,8 +66,8 @@ internal sealed class LifeReplays(
             : null;
 
     /// <summary>Whether a trial has an unlisted violation that neither a busy machine nor a race explains.</summary>
-    public bool HasPlainViolation(LifeTrial trial) =>
-        findings.Decide(trial.Life).Exists(one => one is { Passes: false, IsRacy: false, Change.IsViolation: true });
+    public bool HasPlainViolation(LifeTrial trial) => findings.Decide(trial.Life)
+        .Exists(one => one is { Passes: false, Trials.IsRacy: false, Change.IsViolation: true });
 
     /// <summary>Checks the trials of a life's last steps. Returns those from which it may be extended.</summary>
     public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
@@ -133,18 +132,19 @@ internal sealed class LifeReplays(
     private bool NeedsReplay(LifeFinding finding)
     {
         var (entry, item) = (finding.Change.Entry, finding.Change.Item);
-        if (finding is not { Ruling: Ruling.NeedsReplay, ApprovedBy: null, Change.Direction: not Direction.New })
+        if (finding is { IsConfirmed: true, Passes: true })
+            _repeated[(entry, null)] = true;
+        if (finding is not { NeedsReplay: true, ApprovedBy: null, Change.Direction: not Direction.New })
             return false;
-        if (IsBroken(finding))
-            return !_confirmed.ContainsKey(entry);
 
-        // A change that passes is only reported, so one replay of one of its items is enough.
-        if (!finding.Passes && !_confirmed.ContainsKey(entry))
+        // A change that is excused is only reported, so one of its items is replayed, and only while it recurs.
+        if (finding.NeedsNoApproval)
+            return finding is { IsSteady: true, Change.Fixes: null } && !_repeated.ContainsKey((entry, null));
+        if (!_confirmed.ContainsKey(entry))
             return true;
-        var key = (entry, finding.Passes ? null : item);
-        if (finding.Tally is { Trials: > 1 } tally && tally.Hits == tally.Trials)
-            _repeated[key] = true;
-        return !_repeated.ContainsKey(key) && (!finding.Passes || finding.Tally.Trials == 1);
+        if (finding is { IsSteady: true, Trials.Candidate.Runs: > 1 })
+            _repeated[(entry, item)] = true;
+        return !IsBroken(finding) && !_repeated.ContainsKey((entry, item));
     }
 
     /// <summary>Tests whether the candidate fixes a listed bug that this life triggers, once for each bug.</summary>
@@ -156,8 +156,7 @@ internal sealed class LifeReplays(
             foreach (var shortest in LifeBugs.ListShortest([issue]))
             {
                 await RunStepsAsync(shortest, after: -1, lane, stop);
-                while (!findings.Fixes.ContainsKey(issue.Id)
-                    && findings.DecideFix(issue, shortest) == Ruling.NeedsReplay)
+                while (findings.MayProveFix(issue, shortest))
                     await RunAsync(shortest, TrialKind.Replay, lane, stop);
             }
         }
@@ -196,7 +195,7 @@ internal sealed class LifeReplays(
         IEnumerable<LifeFinding> List() => findings.Decide(life).Where(isChosen);
 
         bool IsNewlyConfirmed(LifeFinding one) =>
-            one is { Passes: false, Ruling: Ruling.Fails } && !_confirmed.ContainsKey(one.Change.Entry);
+            one is { Passes: false, IsConfirmed: true } && !_confirmed.ContainsKey(one.Change.Entry);
     }
 
     private async Task AnnounceAsync(LifeFinding failure, LifeLane lane, CancellationToken stop)

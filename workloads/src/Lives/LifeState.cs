@@ -31,6 +31,9 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
     /// <summary>The sidecar that a running node had before it was damaged.</summary>
     public Sidecar? LastSidecar { get; init; }
 
+    /// <summary>Whether the last step is a fault that has left the node undamaged.</summary>
+    public bool IsRepelled { get; init; }
+
     public bool HasEditedRows { get; init; }
 
     /// <summary>What did not happen in the first step that missed its aim; null if none did.</summary>

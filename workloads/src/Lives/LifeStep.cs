@@ -38,6 +38,9 @@ internal sealed record LifeStep(string Name, string Meaning, ClusterStep Action,
     /// <summary>Whether the fault is only what a crash leaves behind, so that the node must run.</summary>
     public bool IsHarmless { get; init; }
 
+    /// <summary>Whether the fault is a setting that a node may refuse, but that does no harm if it starts.</summary>
+    public bool IsUnusedSetting { get; init; }
+
     public bool NeedsPair { get; init; }
 
     public bool ChangesKeys { get; init; }

@@ -24,6 +24,10 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
         : Candidate[LifeOutcome.Missed].Concat(Base?[LifeOutcome.Missed] ?? Candidate[LifeOutcome.Missed])
             .FirstOrDefault();
 
+    /// <summary>Whether a difference may be due to a void trial of either build. A new crash counts anyway.</summary>
+    public bool IsVoid => Missed is not null || (Differs && (Candidate.IsVoid || Base!.IsVoid)
+        && (!Candidate.HasCrashed || Base!.HasCrashed));
+
     /// <summary>Whether the candidate has a crash or a violation that no slow machine explains.</summary>
     public bool ShowsHarm =>
         Candidate.HasCrashed || Candidate[LifeOutcome.Violations].Any(found => found != LifeViolations.NotServing);

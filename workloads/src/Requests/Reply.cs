@@ -30,6 +30,10 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     public bool IsSuccess => !IsLost && !IsError;
 
+    /// <summary>Whether it has a value that another request has written.</summary>
+    public bool IsReadBack => IsSuccess && Text.Contains(RequestTable.Marker, StringComparison.Ordinal)
+        && !Sent.Arguments.Contains(RequestTable.Marker, StringComparison.Ordinal);
+
     /// <summary>Whether the HTTP status is 5xx, other than the deliberate 501.</summary>
     public bool IsServerError => IsError && $"{Raw![ReplyJson.Status]}" is ['5', _, _] and not "501";
 

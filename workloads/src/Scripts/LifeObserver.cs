@@ -64,7 +64,8 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         var output = string.Join('\n', subject.Exit?.Output ?? []);
         _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, output, _outcome.Evidence.AddFailure));
         await step.TakeLogsAsync();
-        if (_outcome.Complete(step.Life)[LifeOutcome.Violations].Count > 0 || keepsEvidence)
+        var isDamaged = step.Life.IsDamagedUnless(fault => step.State.At(fault.Depth).IsRepelled);
+        if (_outcome.Complete(step.Life, isDamaged)[LifeOutcome.Violations].Count > 0 || keepsEvidence)
             KeepEvidence();
         return _outcome;
     }

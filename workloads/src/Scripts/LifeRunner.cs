@@ -139,7 +139,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
             };
             disk = await TakeAsync(_running, isRested: next == life && kind == TrialKind.Rested);
             await _running.TakeLogsAsync();
-            Store(state = _running.State = await TraceAsync(_running.State, origin, stop));
+            var isRepelled = disk is not null && _running.Subject.IsRunning && _running.Outcome.Repels(next.Step);
+            state = await TraceAsync(_running.State with { IsRepelled = isRepelled }, origin, stop);
+            Store(_running.State = state);
         }
 
         var outcome = disk is null

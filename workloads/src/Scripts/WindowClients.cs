@@ -21,6 +21,7 @@ internal sealed partial class WindowClients(StepContext step)
     /// <summary>The bearer token of the service through which elastickv's nodes exchange blobs.</summary>
     public const string BlobToken = "the-token-of-a-test-cluster-only";
 
+    private const int MaxEmptyReceives = 5;
     private const string Table = "window", BlobService = "S3BlobFetch";
 
     private static readonly ImmutableArray<string> Protocols =
@@ -92,16 +93,24 @@ internal sealed partial class WindowClients(StepContext step)
     private async Task CheckAsync(ClientWrite write)
     {
         var request = $"a read of the {write.Protocol}";
-        for (var tried = 1; ; tried++)
+        for (int tried = 1, emptyReceives = 0; ; tried++)
         {
             var (answer, body) = await ReadAsync(write, step.Leader, step.Timeout);
             if (body.Contains(write.Value, StringComparison.Ordinal))
                 return;
             var isEmpty = answer == LifeOutcome.Accepted;
+
+            // SQS may return fewer messages than a queue holds.
+            if (isEmpty && write.Protocol == ClientWrite.Sqs && ++emptyReceives < MaxEmptyReceives)
+            {
+                await step.SleepAsync(emptyReceives * LifeClient.RetryMilliseconds);
+                continue;
+            }
+
             step.Outcome.Evidence.AddFailure($"{request} {write.Name}", isEmpty ? "no value" : answer);
             if (isEmpty || answer.StartsWith("404", StringComparison.Ordinal))
                 step.Outcome.Add(LifeOutcome.Violations, $"{LifeViolations.LostWrite}: {write.Protocol}");
-            else if (await ReadFailure.PrepareRetryAsync(step, request, [new(answer, answer)], tried))
+            else if (await ReadFailure.PrepareRetryAsync(step, request, [new(answer, answer)], tried - emptyReceives))
                 continue;
             return;
         }

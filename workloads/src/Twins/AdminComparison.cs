@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -271,33 +272,36 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         }
 
         // Two trials have shown each difference, but only the replays have the pause, so one hit is carried over.
-        var all = suspects.ConvertAll(one => (Suspect: one, Tally: new Tally(1, 1, 0), Shown: one.Trial));
-        for (var count = 1; all.Exists(one => Decide(one.Suspect, one.Tally) == Ruling.NeedsReplay); count++)
+        var all = suspects.ConvertAll(one => (Suspect: one, Found: BeginCount(one), Shown: one.Trial));
+        for (var count = 1; all.Exists(one => one.Found.Base!.Value.Shown == 0 && Rule.NeedsTrial(one.Found)); count++)
         {
             Progress($"admin: replay {count}; differences: {all.Count}");
             var replay = await pair.SendAsync(last.Sequence with { Requests = [.. requests] }, stop);
             all = all.ConvertAll(one =>
             {
-                var isHit = Repeats(one.Suspect, replay, places[one.Suspect.At]);
-                var tally = one.Tally.Add(isHit, Varies(one.Suspect, replay, places[one.Suspect.At]));
-                return (one.Suspect, tally, isHit ? replay : one.Shown);
+                var (at, found) = (places[one.Suspect.At], one.Found);
+                var isHit = Repeats(one.Suspect, replay, at);
+                var theirs = found.Base!.Value.Add(Varies(one.Suspect, replay, at));
+                found = found with { Candidate = found.Candidate.Add(isHit), Base = theirs };
+                return (one.Suspect, found, isHit ? replay : one.Shown);
             });
             foreach (var (suspect, _, trial) in all.Where(
-                one => Decide(one.Suspect, one.Tally) == Ruling.Fails && !IsFound(one.Suspect)))
+                one => Rule.Decide(one.Found) == Ruling.Worse && !IsFound(one.Suspect)))
                 await AddProvenAsync(suspect, trial, places[suspect.At], stop);
 
             // What is proven has been announced, so later replays cannot take it back.
-            all.RemoveAll(one => Decide(one.Suspect, one.Tally) == Ruling.Fails);
+            all.RemoveAll(one => Rule.Decide(one.Found) == Ruling.Worse);
         }
 
-        return [.. all.Where(one => Decide(one.Suspect, one.Tally) == Ruling.Unknown).Select(one => one.Suspect)
+        return [.. all.Where(one => Rule.Decide(one.Found) == Ruling.Undecided).Select(one => one.Suspect)
             .Where(one => Judge.Fails(Judge.Describe(one, again: null)))];
     }
 
     /// <param name="at">The place of the suspect's request in the replay.</param>
     private async Task AddProvenAsync(Suspect suspect, Trial replay, int at, CancellationToken stop)
     {
-        var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
+        var opinion = await Judge.AssessAsync(suspect, stop);
+        var judged = suspect with { Opinion = opinion, IsOfOldOperation = _ledger.HasBaseServed(suspect) };
         var replayed = new Suspect(replay with { Sequence = replay.Sequence.Take(at + 1) }, at);
 
         // Shrinking is time-limited, so the approval line comes from the unshrunk section to stay stable.
@@ -313,6 +317,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     {
         Requests = [.. PasteText.Format(example.Sequence.Without(row => row == Pause))],
         Wrong = whole.Wrong,
+        Severity = whole.Severity,
         Returns = whole.Returns,
         Direction = whole.Direction,
         Subject = whole.Subject,
@@ -339,12 +344,11 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     }
 
     /// <summary>Replays of an exit are slow, and only a listed bug ends an unchanged node by chance.</summary>
-    private Ruling Decide(Suspect suspect, Tally tally) => VerdictTable.Decide(
-        suspect.Actual.Exit is { } exit && KnownExits.Find(exit, Judge.Known) is null
-            ? Observation.LostReply
-            : Observation.AdminReply,
-        tally,
-        Listing.None);
+    private TriedFinding BeginCount(Suspect suspect) => new(
+        suspect.Severity,
+        suspect.Actual.Exit is { } exit && KnownExits.Find(exit, Judge.Known) is null ? Standard.Loss : Standard.Call,
+        new(1, 1),
+        new Tally(0, 1));
 
     /// <summary>
     /// Removes requests that the difference does not need. Each attempt starts new clusters, so the likeliest

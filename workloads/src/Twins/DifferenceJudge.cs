@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -62,11 +64,11 @@ internal sealed class DifferenceJudge
         if (!suspect.Changes.Any(change => change.IsOfId))
             (old, now) = (ReplyFilter.EraseIds(old), ReplyFilter.EraseIds(now));
         var (expected, actual) = TwinDifference.Excerpt(old, now);
-        var isBroken = suspect.Actual.IsLost || suspect.Opinion.Returns is not null;
-        var line = isBroken ? null : ReplyChange.CreateLine(suspect, again);
+        var line = ExitTable.MayBeExcused(suspect.Severity) ? ReplyChange.CreateLine(suspect, again) : null;
         return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], name, expected, actual)
         {
             Wrong = suspect.Opinion.Wrong,
+            Severity = suspect.Severity,
             ConfirmedBy = suspect.Opinion.ConfirmedBy,
             Fixes = suspect.Opinion.Fixes,
             Returns = suspect.Opinion.Returns,
@@ -99,7 +101,7 @@ internal sealed class DifferenceJudge
     }
 
     /// <summary>
-    /// Adds the candidate build's hangs and exits to the report as failures, even if not reproducible. Exits caused by
+    /// Adds the candidate build's hangs and exits to the report, even if no replay has repeated them. Exits caused by
     /// an open known bug become notes.
     /// </summary>
     public TwinReport AddExits(TwinReport report, TwinPair pair)
@@ -123,12 +125,13 @@ internal sealed class DifferenceJudge
                 Direction = Direction.Broken,
                 Wrong = "no request may end a node, even if no replay repeats that",
             };
-            report = report with { Differences = report.Differences.Add(difference) };
+            var count = pair.CandidateExits.Count(one => one.Exit.Signature == exit.Signature);
+            report = AddLoss(report, difference, count, hasBase: back is "");
         }
 
         return pair.Hang is not { } hang || report.Differences.Any(one => one.Wrong == NoAnswer)
             ? report
-            : report with { Differences = report.Differences.Add(DescribeHang(hang, report.Candidate)) };
+            : AddLoss(report, DescribeHang(hang, report.Candidate), count: 1, hasBase: true);
     }
 
     /// <summary>
@@ -138,6 +141,8 @@ internal sealed class DifferenceJudge
     public async Task<Opinion> AssessAsync(Suspect suspect, CancellationToken stop)
     {
         var opinion = await AskRefereesAsync(suspect, stop);
+        if (suspect.IsUnreadable && opinion is { ConfirmedBy: null, Wrong: null })
+            return new() { Wrong = "a stored value cannot be read" };
         if (opinion is not { IsRejected: false, Fixes: null })
             return opinion;
         return opinion.ConfirmedBy is null && Corrected.FindReversed(suspect) is { } id
@@ -167,6 +172,23 @@ internal sealed class DifferenceJudge
     }
 
     private string? FindOpenBug(NodeError exit) => KnownExits.FindSimilar(exit, Known);
+
+    /// <param name="hasBase">False for a fixed bug, which no base excuses.</param>
+    private static TwinReport AddLoss(TwinReport report, TwinDifference loss, int count, bool hasBase)
+    {
+        var (reference, theirs) = hasBase && report.Baseline != TwinReport.Clear
+            ? (Reference.Base, new Tally(0, count))
+            : (Reference.None, default(Tally?));
+        var ruling = Rule.Decide(new(loss.Severity, Standard.Loss, new(count, count), theirs));
+        return ExitTable.Decide(ruling, loss.Severity, reference) == Verdict.Invalid
+            ? report with { Differences = report.Differences.Add(loss) }
+            : report with
+            {
+                Differences = report.Differences.Add(loss with { IsUnconfirmed = true }),
+                Doubts = report.Doubts.Add($"{loss.Cause}, once and in no replay"),
+                HasUnconfirmed = true,
+            };
+    }
 
     private static TwinDifference DescribeHang(Suspect hang, string side) => new(
         $"{hang.Sequence.Table.Protocol}: only the {side} node stopped answering{hang.Sequence.Route.Description}",

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -17,7 +17,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     /// How often the candidate must produce an outcome, before the baseline does once, for the outcome to count as new.
     /// An outcome that merely doubled in frequency passes once in 190,000 times.
     /// </summary>
-    private static readonly int Hits = VerdictTable.Find(Observation.RaceOutcome).Hits;
+    private static readonly int Hits = Standard.Race.Hits;
 
     public List<TwinDifference> Differences { get; } = [];
 
@@ -84,11 +84,11 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
             [$"beside itself, gains the outcome {TwinDifference.Shorten(outcome)}"],
             $"{race.Table.Protocol}: {row.Name}",
             old: "never");
+        var isFailure = IsServerError(outcome) && !usual.Any(IsServerError);
         Differences.Add(new(cause, [.. lines], row.Operation, old, now)
         {
-            Wrong = IsServerError(outcome) && !usual.Any(IsServerError)
-                ? "a healthy node reports an error of its own"
-                : null,
+            Wrong = isFailure ? "a healthy node reports an error of its own" : null,
+            Severity = isFailure ? Severity.WrongAnswer : Severity.Change,
             Direction = line.Direction,
             Subject = line.Subject,
             Items = line.Items,

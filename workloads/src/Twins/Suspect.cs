@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Verdicts;
@@ -31,7 +32,28 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public Reply Actual => Trial.Candidate[At];
 
-    public string Symptom => Trial.NameSymptom(At);
+    /// <summary>Whether the base has the operation, so that its "not implemented" only guards arguments.</summary>
+    public bool IsOfOldOperation { get; init; }
+
+    public string Symptom => IsOfOldOperation && Expected.IsUnsupported && Actual.IsSuccess
+        ? $"{Actual.Sent.Operation} is accepted"
+        : Trial.NameSymptom(At);
+
+    /// <summary>Whether the candidate answers with an error where the base returns a stored value.</summary>
+    public bool IsUnreadable => Expected.IsSuccess && Actual.IsError && (
+        (Expected.IsReadBack && Sequence.Table.Protocol != RequestTable.Admin)
+        || TwinDifference.IsUndecryptable(Sequence.Table.Protocol, Actual.Sent.Operation, Expected.Text, Actual.Text));
+
+    /// <summary>A rejected reply is grave if it shows other contents. A missing value needs a model's word.</summary>
+    public Severity Severity => Opinion switch
+    {
+        _ when Actual.IsLost || Opinion.Returns is not null => Severity.Outage,
+        { IsRejected: true } when IsUnreadable || Writer is not null || Expected.IsReadBack => Severity.Grave,
+        { IsRejected: true } => Expected.IsSuccess && Actual.IsServerError ? Severity.Outage : Severity.WrongAnswer,
+        { IsPlausible: false, ConfirmedBy: null, Fixes: null } when Expected.IsReadBack && Actual.IsSuccess
+            && !Actual.IsReadBack => Severity.WrongAnswer,
+        _ => Severity.Change,
+    };
 
     /// <summary>What the difference means, before any model is asked. No request may end or stall a node.</summary>
     public Direction Direction => Actual.IsLost ? Direction.Broken : Directions.Decide(End(Expected), End(Actual));
@@ -121,6 +143,6 @@ internal sealed record Suspect(Trial Trial, int At)
             + (words is null ? row.Arguments : string.Join(' ', words.Select(word => words.IndexOf(word))));
     }
 
-    private static Ending End(Reply reply) =>
-        reply.IsUnsupported ? Ending.Lacks : reply.IsError ? Ending.Refuses : Ending.Accepts;
+    private Ending End(Reply reply) =>
+        reply.IsUnsupported && !IsOfOldOperation ? Ending.Lacks : reply.IsError ? Ending.Refuses : Ending.Accepts;
 }

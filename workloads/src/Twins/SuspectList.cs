@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -89,7 +89,8 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             if (result == ReplayResult.Repeated)
             {
                 var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
-                var difference = judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At));
+                var whole = suspect with { IsOfOldOperation = ledger.HasBaseServed(suspect) };
+                var difference = judge.Describe(whole, again?.Candidate.ElementAtOrDefault(suspect.At));
                 difference = difference with { AlsoIn = ListGrouped(suspect) };
                 report = report with { Differences = report.Differences.Add(difference) };
                 confirmed.Add(suspect);
@@ -119,7 +120,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         : $"{suspect.Sequence.Table.Protocol}: {(suspect.Expected.IsError ? suspect.Words : suspect.Actual.Text)}";
 
     private static int CountHits(Suspect suspect) =>
-        VerdictTable.Find(suspect.Actual.IsLost ? Observation.LostReply : Observation.Reply).Hits;
+        (suspect.Actual.IsLost ? Standard.Loss : Standard.Request).Hits;
 
     /// <summary>
     /// Checks whether similar differences cover this one, so that it needs no separate report or approval.

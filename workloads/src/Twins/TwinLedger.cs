@@ -14,7 +14,7 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     private const double MaxRefusedShare = 0.5;
 
     private readonly Dictionary<(RequestTable Table, string Name), (int Equal, int Accepted, int Read)> _counts = [];
-    private readonly HashSet<(RequestTable Table, string Name)> _shipped = [], _serverErrors = [];
+    private readonly HashSet<(RequestTable Table, string Name)> _shipped = [], _serverErrors = [], _served = [];
     private readonly Dictionary<string, Suspect> _unrepeatedErrors = new(StringComparer.Ordinal);
     private readonly HashSet<string> _baselineErrors = new(StringComparer.Ordinal);
     private readonly List<string> _unconfirmed = [];
@@ -52,6 +52,10 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     public void RecordServerErrors(List<Reply> baseline) =>
         _baselineErrors.UnionWith(baseline.Where(reply => reply.IsServerError).Select(reply => reply.Text));
 
+    /// <summary>Checks whether the base has carried out any request of a difference's operation.</summary>
+    public bool HasBaseServed(Suspect suspect) =>
+        _served.Contains((suspect.Sequence.Table, suspect.Actual.Sent.Operation));
+
     public void Doubt(Suspect suspect, string when) => _unconfirmed.Add(Describe(suspect, when));
 
     /// <summary>Lists the unreproduced differences that load cannot explain.</summary>
@@ -77,6 +81,8 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
                 continue;
             var key = (table, reply.Sent.Operation);
             var (equal, accepted, readBack) = _counts.GetValueOrDefault(key);
+            if (reply.IsSuccess)
+                _served.Add(key);
             if (reply.Sent.Origin is null && trial.Sequence.Tier == SectionTier.Core)
                 _shipped.Add(key);
             if (reply.IsServerError && other.IsServerError
@@ -85,7 +91,7 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
             _counts[key] = (
                 equal + (isEqual && !reply.IsTurnedAway && !reply.Sent.MayFail ? 1 : 0),
                 accepted + (reply.IsError && other.IsError ? 0 : 1),
-                readBack + (IsReadBack(reply) && IsReadBack(other) ? 1 : 0));
+                readBack + (reply.IsReadBack && other.IsReadBack ? 1 : 0));
         }
     }
 
@@ -120,8 +126,4 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 
     private static string Describe(Suspect suspect, string when) =>
         $"{suspect.Cause}, {when}: {TwinDifference.FormatChange(suspect.Expected.Text, suspect.Actual.Text)}";
-
-    private static bool IsReadBack(Reply reply) => reply is { IsError: false, IsLost: false }
-        && reply.Text.Contains(RequestTable.Marker, StringComparison.Ordinal)
-        && !reply.Sent.Arguments.Contains(RequestTable.Marker, StringComparison.Ordinal);
 }

@@ -14,7 +14,7 @@ internal static class Directions
         _ when old == now => now == Accepts ? Direction.Changed : Direction.Reworded,
 
         // Only a start may be refused by an exit, and even that must not be a crash or end the other node.
-        (_, Crashes) or (Accepts or Refuses, Stalls) => Direction.Halts,
+        (_, Crashes or Stalls) => Direction.Halts,
         (Crashes, Exits or PeerExits) => Direction.Safer,
         (_, PeerExits) => Direction.Halts,
         (_, Exits) when !step.IsStart => Direction.Halts,

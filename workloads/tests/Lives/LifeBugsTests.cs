@@ -103,7 +103,7 @@ internal sealed class LifeBugsTests
 
     [TestCase(".*", "stops", "lone, restart", "matches every life")]
     [TestCase("(", "stops", "lone, restart", "in the lives of K-1")]
-    [TestCase("restart", "crashes", "lone, restart", "a violation is unknown")]
+    [TestCase("restart", "explodes", "lone, restart", "a violation is unknown")]
     [TestCase("restart", "stops", "lone, reboot", "not a step")]
     [TestCase("restart", "stops", "lone, write", "does not match")]
     public void A_wrong_entry_is_refused(string trigger, string shows, string life, string message)

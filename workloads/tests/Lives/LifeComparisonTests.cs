@@ -75,7 +75,7 @@ internal sealed class LifeComparisonTests
         [Values(LifeOutcome.Registry, LifeOutcome.Queries, LifeOutcome.Stuck)] string name, [Values] bool inBase)
     {
         var always = When(life => life.Step.Name == "restart rotating", name, "racing");
-        Build late = (life, earlier, outcome) => earlier == 5 ? always(life, earlier, outcome) : outcome;
+        Build late = (life, earlier, outcome) => earlier > 0 ? always(life, earlier, outcome) : outcome;
         Build early = (life, earlier, outcome) => earlier == 0 ? always(life, earlier, outcome) : outcome;
 
         var report = await (inBase ? CompareAsync(late, always) : CompareAsync(Correct, early));
@@ -235,9 +235,9 @@ internal sealed class LifeComparisonTests
     }
 
     [Test]
-    public async Task A_violation_counts_even_once_and_has_no_approval([Values] bool hasBase)
+    public async Task A_violation_has_no_approval_and_without_a_base_fails_even_once([Values] bool hasBase)
     {
-        Build once = (life, earlier, outcome) => life.Step.Name == "rotate-raft" && earlier == 0
+        Build once = (life, earlier, outcome) => life.Step.Name == "rotate-raft" && (hasBase || earlier == 0)
             ? outcome.Add(LifeOutcome.Violations, LifeViolations.RaftNonce)
             : outcome;
 

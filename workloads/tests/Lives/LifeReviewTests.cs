@@ -142,10 +142,64 @@ internal sealed class LifeReviewTests
             : outcome.Add(LifeOutcome.Keys, "key 9")
                 .Add(LifeOutcome.Missed, life.Step.IsStart ? ["nothing was held"] : []);
 
-        var report = await RunAsync(Correct, missing, "", $"{Stopped}, kek link, start, write");
+        var report = await RunAsync(missing, Correct, "", $"{Stopped}, kek link, start, write");
 
         Assert.That(report.Differences, Is.Empty);
         Assert.That(report.NotCompared, Has.One.Contains("1 case in which nothing was held").And.One.Contains("2 of"));
+    }
+
+    [Test]
+    public async Task A_case_whose_aim_only_the_candidate_keeps_missing_has_not_passed()
+    {
+        var missing = When(life => life.Has("kek link") && life.Step.IsStart, LifeOutcome.Missed, "nothing was held");
+
+        var report = await RunAsync(Correct, missing, "", $"{Stopped}, kek link, start, write");
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+    }
+
+    /// <summary>The arguments say in how many of its first trials each build is starved, and does not answer.</summary>
+    [TestCase(0, 3, ExpectedResult = Verdict.Valid)]
+    [TestCase(3, 0, ExpectedResult = Verdict.Valid)]
+    [TestCase(99, 99, ExpectedResult = Verdict.Unknown)]
+    [TestCase(0, 99, ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> A_starved_trial_is_repeated_and_counts_only_if_it_is_always_the_candidates(
+        int ofBase, int ofCandidate)
+    {
+        return (await RunAsync(Starve(ofBase), Starve(ofCandidate), "", $"{Stopped}, kek link, start")).Verdict;
+
+        static Build Starve(int trials) => (life, earlier, outcome) =>
+        {
+            outcome.IsStarved = life.Has("kek link") && life.Step.IsStart && earlier < trials;
+            return outcome.Add(LifeOutcome.Stuck, outcome.IsStarved ? ["it waits"] : []);
+        };
+    }
+
+    [Test]
+    public async Task A_refusal_with_the_words_of_another_guard_is_looser()
+    {
+        string[] damages = ["kek missing", "kek folder"];
+
+        var report = await RunAsync(
+            Refuse(damages, damage => $"{damage} is bad"),
+            Refuse(damages, _ => "kek folder is bad"),
+            "",
+            [.. damages.Select(damage => $"{Stopped}, {damage}, start")]);
+
+        Assert.That(report.Differences.Select(one => one.Direction), Is.EqualTo([Direction.Looser]));
+    }
+
+    [Test]
+    public async Task A_call_that_the_base_accepts_elsewhere_is_not_new()
+    {
+        var accepting = When(life => life.Step.Subject == "bootstrap", LifeOutcome.Answer, LifeOutcome.Accepted);
+        Build guarding = (life, earlier, outcome) => life.Step.Name == "call bootstrap epoch=9"
+            ? outcome.Add(LifeOutcome.Answer, LifeOutcome.Unimplemented)
+            : accepting(life, earlier, outcome);
+
+        var report = await RunAsync(guarding, accepting, "", "lone, bootstrap", "lone, call bootstrap epoch=9");
+
+        Assert.That(report.Differences.Select(one => one.Direction), Is.EqualTo([Direction.Looser]));
     }
 
     [Test]

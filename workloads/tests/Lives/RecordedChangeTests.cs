@@ -1,13 +1,11 @@
-using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Lives.Review;
-using Elastickv.Jepsen.Workloads.Verdicts;
+using static Elastickv.Jepsen.Workloads.Tests.Lives.RecordedTrials;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 
@@ -15,8 +13,6 @@ namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 internal sealed class RecordedChangeTests
 {
     private const int Splices = 300, Replays = 7;
-
-    private static LifeBugs Shipped => new(KnownIssueFile.ShippedIssues, []);
 
     [TestCase("keeps-epochs", "changed bootstrap", Verdict.Valid)]
     [TestCase("checks-key-id-4", "changed rotate-raft, changed rotate-storage", Verdict.Valid)]
@@ -115,7 +111,7 @@ internal sealed class RecordedChangeTests
         foreach (var name in (string[])["keeps-epochs", "checks-key-id-4", "careful-u-04", "careful-u-126"])
         {
             var approvals = Judge(name, "").ListApprovals();
-            var trials = ReadTrials(name).ToLookup(trial => $"{trial.Life}", StringComparer.Ordinal);
+            var trials = Read(name).ToLookup(trial => $"{trial.Life}", StringComparer.Ordinal);
             var lives = trials.Select(same => same.First()).ToList();
             var context = lives.Where(one => trials[$"{one.Life}"].Any(trial => trial.Differs))
                 .SelectMany(one => one.Life.ListPrefixes()).Select(life => $"{life}").ToHashSet(StringComparer.Ordinal);
@@ -130,7 +126,7 @@ internal sealed class RecordedChangeTests
                 foreach (var trial in others.Concat(Enumerable.Repeat(right with { Candidate = wrong }, Replays)))
                     findings.Add(trial);
                 (left, count) = (left - 1, count + 1);
-                if (!findings.Decide(right.Life).Exists(one => one is { Passes: false, Ruling: Ruling.Fails }))
+                if (!findings.Decide(right.Life).Exists(one => one is { Passes: false, IsConfirmed: true }))
                     passed.Add($"{kind} in {name}, after {right.Life}");
             }
         }
@@ -170,24 +166,6 @@ internal sealed class RecordedChangeTests
         };
 
         static string Alter(string fact) => char.IsAsciiDigit(fact[^1]) ? $"{fact}1" : $"{fact}, or not";
-    }
-
-    private static LifeOutcome Copy(LifeOutcome outcome, string? without = null) => LifeOutcome.Fields
-        .Where(field => field != without)
-            .Aggregate(new LifeOutcome(), (copy, field) => copy.Add(field, outcome[field]));
-
-    private static IEnumerable<LifeTrial> ReadTrials(string name)
-    {
-        return
-            from line in RecordedChanges.ListLines(name).Select(text => JsonNode.Parse(text)!)
-            where line["life"] is not null
-            let kind = Enum.Parse<TrialKind>($"{line["kind"]}", ignoreCase: true)
-            where kind != TrialKind.Example
-            select new LifeTrial(Life.Parse($"{line["life"]}"), Load(line["base"]), Load(line["candidate"])!, kind);
-
-        static LifeOutcome? Load(JsonNode? side) => side?["seen"]!["facts"]!.AsObject().Aggregate(
-            new LifeOutcome { HasCrashed = side["has-crashed"]!.GetValue<bool>() },
-            (outcome, field) => outcome.Add(field.Key, field.Value!.AsArray().Select(fact => $"{fact}")));
     }
 
     private static TwinReport Judge(string name, string approved)

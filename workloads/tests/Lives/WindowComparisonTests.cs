@@ -63,7 +63,7 @@ internal sealed class WindowComparisonTests
     }
 
     [Test]
-    public async Task A_violation_counts_although_its_window_was_disturbed_and_it_never_recurs()
+    public async Task A_violation_does_not_pass_although_its_window_was_disturbed_and_it_never_recurs()
     {
         var report = await RunAsync([Windows[0]], Correct, (life, earlier, outcome) =>
             life == Windows[0].Life && earlier == 0
@@ -71,7 +71,7 @@ internal sealed class WindowComparisonTests
                     .Add(LifeOutcome.Violations, LifeViolations.ClearStore)
                 : outcome);
 
-        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That((report.Verdict, report.HasUnconfirmed), Is.EqualTo((Verdict.Unknown, true)));
     }
 
     [TestCase(LifeOutcome.Accepted, Verdict.Valid)]

@@ -124,9 +124,9 @@ internal sealed class ComparisonRulesTests
         };
     }
 
-    [TestCase("node-down: another bug", ExpectedResult = Verdict.Invalid)]
+    [TestCase("node-down: another bug", ExpectedResult = Verdict.Unknown)]
     [TestCase("node-down: out of range", ExpectedResult = Verdict.Valid)]
-    public async Task<Verdict> An_unlisted_exit_of_the_candidate_fails_though_it_never_repeats(string listed)
+    public async Task<Verdict> An_unlisted_exit_of_the_candidate_that_never_repeats_is_unknown(string listed)
     {
         var judge = new DifferenceJudge { Known = [new("X-1", "link") { Signature = [listed] }] };
         var candidate = new SetStore { CrashesAt = 1, Exit = NodeError.Of("out of range") };

@@ -60,7 +60,7 @@ internal sealed class RepeatConditionsTests
         static Node Create() => new() { Info = (node, row) => node.Held.Count == 3 ? new(row, "full", "full") : null };
     }
 
-    [TestCase(false, ExpectedResult = Verdict.Invalid)]
+    [TestCase(false, ExpectedResult = Verdict.Unknown)]
     [TestCase(true, ExpectedResult = Verdict.Valid)]
     public async Task<Verdict> A_timeout_passes_only_if_the_same_node_recovers(bool recovers)
     {

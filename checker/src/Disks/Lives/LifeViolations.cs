@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using static Elastickv.Jepsen.Checker.Verdicts.Harm;
 
 namespace Elastickv.Jepsen.Checker.Disks.Lives;
 
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Lives;
 /// </summary>
 internal static class LifeViolations
 {
-    public const string Stops = "stops", PeerStops = "peer-stops", NotServing = "not-serving";
+    public const string Stops = "stops", PeerStops = "peer-stops", Crashes = "crashes", NotServing = "not-serving";
     public const string LostSet = "lost-set", LostPut = "lost-put", Unreadable = "unreadable";
     public const string WrongValue = "wrong-value", KeyOnDisk = "key-on-disk", Undecryptable = "undecryptable";
     public const string ClearEntry = "cleartext-entry", LostWrite = "lost-write", ChangedTwice = "changed-twice";
@@ -24,35 +25,41 @@ internal static class LifeViolations
         KeyStateKinds.RegistryStray,
     ];
 
-    /// <summary>The description of each kind, the most harmful first.</summary>
-    public static ImmutableArray<(string Kind, string Meaning)> All { get; } =
+    /// <summary>The harm and the description of each kind, the most harmful first.</summary>
+    public static ImmutableArray<(string Kind, Harm Harm, string Meaning)> All { get; } =
     [
-        (KeyOnDisk, "an unwrapped key is on the disk or in the node's output"),
-        (StorageNonce, "a nonce is used twice under a storage key"),
-        (RaftNonce, "a nonce is used twice under a raft key"),
-        (ClearStore, "a value is stored in cleartext after the storage cutover"),
-        (ClearLog, "a value is in the Raft log in cleartext after the raft cutover"),
-        (ClearEntry, "a key change or a registration follows the raft cutover in cleartext"),
-        (Undecryptable, "a row or log entry does not decrypt with the key that it names"),
-        (WrongValue, "a read returns a value that was never written"),
-        (LostWrite, "an acknowledged write that overlapped a key change is lost"),
-        (LostPut, "an acknowledged RawPut is lost"),
-        (LostSet, "an acknowledged SET is lost"),
-        (Unreadable, "an acknowledged value cannot be read"),
-        .. OfKeyOperations.Select(kind => (kind.Name, kind.Mechanism!.What)),
-        (Stops, "an undamaged node exits or refuses to start"),
-        (PeerStops, "the other, undamaged node exits or refuses to start"),
-        (NotServing, "an undamaged node does not serve"),
-        (ChangedTwice, "two overlapping calls both say that they made one change"),
-        (BudgetExceeded, "writes are accepted beyond 90 % of a key's budget"),
-        (BackupMisjudged, "a whole backup is rejected, or an encrypted one without its sidecar passes"),
+        (KeyOnDisk, ExposesData, "an unwrapped key is on the disk or in the node's output"),
+        (StorageNonce, ExposesData, "a nonce is used twice under a storage key"),
+        (RaftNonce, ExposesData, "a nonce is used twice under a raft key"),
+        (ClearStore, ExposesData, "a value is stored in cleartext after the storage cutover"),
+        (ClearLog, ExposesData, "a value is in the Raft log in cleartext after the raft cutover"),
+        (ClearEntry, ExposesData, "a key change or a registration follows the raft cutover in cleartext"),
+        (Undecryptable, LosesData, "a row or log entry does not decrypt with the key that it names"),
+        (WrongValue, LosesData, "a read returns a value that was never written"),
+        (LostWrite, LosesData, "an acknowledged write that overlapped a key change is lost"),
+        (LostPut, LosesData, "an acknowledged RawPut is lost"),
+        (LostSet, LosesData, "an acknowledged SET is lost"),
+        (Unreadable, LosesData, "an acknowledged value cannot be read"),
+        .. OfKeyOperations.Select(kind => (kind.Name, kind.Mechanism!.Harm, kind.Mechanism.What)),
+        (Stops, StopsNodes, "an undamaged node exits or refuses to start"),
+        (PeerStops, StopsNodes, "the other, undamaged node exits or refuses to start"),
+        (Crashes, StopsNodes, "a node crashes on bad input"),
+        (NotServing, StopsNodes, "an undamaged node does not serve"),
+        (ChangedTwice, WrongAnswer, "two overlapping calls both say that they made one change"),
+        (BudgetExceeded, ExposesData, "writes are accepted beyond 90 % of a key's budget"),
+        (BackupMisjudged, LosesData, "a whole backup is rejected, or an encrypted one without its sidecar passes"),
     ];
+
+    private static readonly Dictionary<string, int> Ranks =
+        All.Index().ToDictionary(one => one.Item.Kind, one => one.Index, StringComparer.Ordinal);
 
     public static (string Kind, string Detail) Split(string violation) =>
         violation.Split(": ", 2) is [var kind, var detail] ? (kind, detail) : (violation, "");
 
     /// <summary>Returns the position of a violation's kind in <see cref="All"/>, or -1 if it is unknown.</summary>
-    public static int Rank(string violation) => All.Select(one => one.Kind).ToList().IndexOf(Split(violation).Kind);
+    public static int Rank(string violation) => Ranks.GetValueOrDefault(Split(violation).Kind, -1);
+
+    public static Harm HarmOf(string violation) => All[Rank(violation)].Harm;
 
     /// <summary>Says what should have held instead.</summary>
     public static string DescribeExpected(string violation) => Split(violation).Kind switch
@@ -60,6 +67,7 @@ internal static class LifeViolations
         BudgetExceeded => "writes are refused until a rotation",
         BackupMisjudged => "a backup passes if it can be restored",
         KeyOnDisk => "keys are only stored wrapped",
+        Crashes => "a node refuses bad input with an error",
         ChangedTwice => "at most one of two overlapping calls says that it made a change",
         ClearEntry => "every entry after the raft cutover is encrypted",
         StorageNonce or RaftNonce => "each nonce is used once",

@@ -15,12 +15,12 @@ internal sealed class EntriesBetween
 {
     private readonly HashSet<UInt128> _keys = [];
     private readonly List<byte[]> _prefixes = [];
-    private readonly bool _mayHaveRequests;
+    private readonly bool _mayHaveRequests, _mayHaveKeyChanges;
 
     public EntriesBetween(RunRecord run, DiskKeys keys, CommittedLog committed, ulong one, ulong other)
     {
         var (above, last) = (Math.Min(one, other), Math.Max(one, other));
-        var idle = new HashSet<ulong>();
+        HashSet<ulong> idle = [], keyless = [];
         foreach (var image in run.Disks)
         {
             // Other checkers report unreadable data.
@@ -29,7 +29,10 @@ internal sealed class EntriesBetween
                 if (entry.Index <= above || entry.Index > last || committed.IsLost(entry))
                     return;
                 var isOpened = OpenedEntries.TryPlain(entry, keys, out var plain);
-                if (entry.Type != 0 || entry.Data.IsEmpty || (isOpened && EntryFormat.IsControl(plain)))
+                var isRafts = entry.Type != 0 || entry.Data.IsEmpty;
+                if (isRafts || (isOpened && !EntryFormat.IsEncryption(plain)))
+                    keyless.Add(entry.Index);
+                if (isRafts || (isOpened && EntryFormat.IsControl(plain)))
                     idle.Add(entry.Index);
                 else if (isOpened)
                     Add(DecodedEntry.Decode(plain.ToArray()));
@@ -37,13 +40,16 @@ internal sealed class EntriesBetween
         }
 
         _mayHaveRequests = (ulong)idle.Count < last - above;
+        _mayHaveKeyChanges = (ulong)keyless.Count < last - above;
     }
 
-    /// <summary>Checks for a row that a request names, or a transaction's record, which no request names.</summary>
-    public bool MayTouch(StoredRow row) => row.Kind == RowKind.Version && _mayHaveRequests
-        && (row.IsTransactionRecord
-            || _keys.Contains(RowDigest.Of(row.UserKey.Span))
-            || _prefixes.Exists(prefix => row.UserKey.Span.StartsWith(prefix)));
+    /// <summary>Checks for a row that a request names, a transaction's record, or a writer's registration.</summary>
+    public bool MayTouch(StoredRow row) => row.Kind == RowKind.Registry
+        ? _mayHaveKeyChanges
+        : row.Kind == RowKind.Version && _mayHaveRequests
+            && (row.IsTransactionRecord
+                || _keys.Contains(RowDigest.Of(row.UserKey.Span))
+                || _prefixes.Exists(prefix => row.UserKey.Span.StartsWith(prefix)));
 
     private void Add(DecodedEntry entry)
     {

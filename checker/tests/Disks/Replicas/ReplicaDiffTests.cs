@@ -74,6 +74,18 @@ internal sealed class ReplicaDiffTests
         return diff.Different.Count > 0;
     }
 
+    /// <summary>Entry 10 is a write. Entry 11 is in no log, so it may be a registration.</summary>
+    [TestCase(10UL, ExpectedResult = false)]
+    [TestCase(11UL, ExpectedResult = true)]
+    public bool A_replica_that_is_behind_may_lack_a_registration(ulong ahead)
+    {
+        var run = Sketch.Run(Sketch.Node("n1", [Sketch.Put(10, "a", [1])]));
+        using var keys = new DiskKeys(run);
+
+        return new EntriesBetween(run, keys, CommittedLog.Of(run), 9, ahead)
+            .MayTouch(Sketch.State("n1", ahead, Sketch.Writer(1, "n1")).Read().Single());
+    }
+
     [Test]
     public void Rows_are_compared_decrypted_and_decryption_failures_are_counted()
     {

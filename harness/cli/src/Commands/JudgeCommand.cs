@@ -3,13 +3,14 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -27,7 +28,7 @@ internal static class JudgeCommand
     public static Command Create(ImmutableArray<Fault> faults)
     {
         var directory =
-            new RunArgument("Folder of a stored run. Of a campaign, the stored result is shown. Runs in tar "
+            new RunArgument("Folder of a stored run. A campaign is decided again from its trials. Runs in tar "
             + "archives, or anywhere below a folder, get one line each and are left unchanged. "
             + $"A file {LifeLog.FileName}, or the folder of twins, has its lives decided again.");
         var (archive, known, verbose) =
@@ -45,15 +46,15 @@ internal static class JudgeCommand
                 return Print(stored.Decide(), parsed.InvocationConfiguration.Output);
             }
 
-            if (ProjectOptions.IsOnCommandLine(parsed, approvals))
-                throw new BadInputException($"{approvals.Name} is for lives: leave it out for a run.");
             if (NewCauses.IsCampaign(folder.Root))
             {
                 return known.All.FirstOrDefault(option => ProjectOptions.IsOnCommandLine(parsed, option)) is { } given
                     ? throw new BadInputException($"{given.Name} is for a run, not a campaign: {Remedy(folder)}")
-                    : ShowCampaign(folder, parsed.InvocationConfiguration.Output);
+                    : ShowCampaign(folder, approvals.Read(parsed), faults, parsed.InvocationConfiguration.Output);
             }
 
+            if (ProjectOptions.IsOnCommandLine(parsed, approvals))
+                throw new BadInputException($"{approvals.Name} is for lives: leave it out for a run.");
             if (Recordings.Find(folder.Root) is [_, ..] recordings)
             {
                 var all = new Recordings(faults, run => known.Read(parsed, run), parsed.InvocationConfiguration.Output)
@@ -78,7 +79,8 @@ internal static class JudgeCommand
     }
 
     private static bool HasLives(string path) => StoredComparison.IsLog(path)
-        || (!NewCauses.IsCampaign(path) && File.Exists(Path.Combine(path, LifeLog.FileName)));
+        || (!NewCauses.IsCampaign(path)
+            && new[] { LifeLog.FileName, TwinReport.FileName }.Any(name => File.Exists(Path.Combine(path, name))));
 
     private static int Print(TwinReport report, TextWriter output)
     {
@@ -87,14 +89,20 @@ internal static class JudgeCommand
         return ExitCode.Of(report.Verdict);
     }
 
-    /// <summary>
-    /// Prints a campaign's stored result. It cannot be rechecked, because its valid runs' disks were removed.
-    /// </summary>
-    private static int ShowCampaign(RunFolder folder, TextWriter output)
+    /// <summary>A campaign's runs keep their verdicts, because the disks of the valid ones were removed.</summary>
+    private static int ShowCampaign(
+        RunFolder folder, ApprovedChanges? approved, ImmutableArray<Fault> faults, TextWriter output)
     {
         var name = TopLevelJson.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
         if (name is not ("valid" or "invalid" or "unknown") || !File.Exists(folder.Summary))
             throw new BadInputException($"{folder.Root} is a campaign without a result: resume it, or {Remedy(folder)}");
+        if (StoredCampaign.Decide(folder.Target, approved, faults) is { } result)
+        {
+            output.WriteLine(PrintableText.Of($"The runs keep their verdicts. To check one again, {Remedy(folder)}"));
+            output.Write(CampaignConclusion.Of(result, folder.Root));
+            return ExitCode.Of(result.Verdict);
+        }
+
         output.WriteLine(PrintableText.OfLines(File.ReadAllText(folder.Summary)).TrimEnd());
         output.WriteLine(PrintableText.Of($"Nothing was checked again. For that, {Remedy(folder)}"));
         output.WriteLine($"{name.ToUpperInvariant()}: the campaign keeps its stored verdict");
@@ -107,8 +115,6 @@ internal static class JudgeCommand
         var run = JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
             .Select(path => RunLocator.Locate(campaign, path))
             .FirstOrDefault(Directory.Exists);
-        var lives = new[] { "", LivesResult.Name }.Select(inner => Path.Combine(folder.Root, inner, LifeLog.FileName))
-            .Where(File.Exists).Select(path => $"{path} or ").FirstOrDefault();
-        return $"name {lives}the folder of one of its runs{(run is null ? "." : $", such as {run}")}";
+        return $"name the folder of one of its runs{(run is null ? "." : $", such as {run}")}";
     }
 }

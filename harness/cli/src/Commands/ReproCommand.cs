@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Points;

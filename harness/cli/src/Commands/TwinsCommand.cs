@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -158,6 +159,8 @@ internal sealed class TwinsCommand
             node,
             against is null ? null : Subjects.Name(driver, against, against, commit: null),
             _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(known.Issues, node, null)));
+        foreach (var warning in NamedBuilds.ListWarnings())
+            parsed.InvocationConfiguration.Output.WriteLine(ErrorLine.Of($"Warning: {warning}"));
         return request with
         {
             Tables = [.. request.Tables.Where(table => protocols.Contains(table.Protocol))],

@@ -1,5 +1,7 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tests.Repository;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
@@ -30,11 +32,18 @@ internal sealed class ContentsTests
         Assert.That(words, Is.InRange(1, 9000));
     }
 
-    [Test]
-    public void The_manual_prints_the_table_of_verdicts() => Assert.That(
-        Read("docs/lives.md"),
-        Does.Contain(
-            $"|---|\n{string.Concat(VerdictTable.Rules.Select(rule => $"| {rule.Meaning} | {rule.Hits} |\n"))}\n"));
+    [TestCase("only, or far more, on your build", Ruling.Worse)]
+    [TestCase("on both builds alike", Ruling.Alike)]
+    [TestCase("seen once, and in no repeat", Ruling.Once)]
+    [TestCase("undecided when time is up", Ruling.Undecided)]
+    public void The_manual_prints_the_table_of_exit_codes(string row, Ruling ruling)
+    {
+        Severity[] severities = [Severity.Grave, Severity.Outage, Severity.WrongAnswer];
+        var cells = Enum.GetValues<Reference>().Select(reference => string.Join(", ", severities
+            .Select(severity => ExitCode.Of(ExitTable.Decide(ruling, severity, reference)))));
+
+        Assert.That(Read("docs/verdicts.md"), Does.Contain($"| {row} | {string.Join(" | ", cells)} |\n"));
+    }
 
     /// <summary>Released messages, stored verdicts and copied files name these pages, so they cannot move.</summary>
     [TestCase("ci.md", "(reference/workflows.md)")]

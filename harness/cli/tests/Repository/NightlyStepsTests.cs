@@ -40,7 +40,7 @@ internal sealed class NightlyStepsTests
             [ ! -d "$top/cache" ] || cp -R "$top/cache" jepsen-previous
         }
         shard() (
-            begin; FOLDER=. "$STEPS/last-good" find
+            begin; FOLDER=. "$STEPS/last-good" find | sed 's/.*is a guess.*/guessed/'
             INPUT_INSTRUMENT=. INPUT_LAST_GOOD=$(output build) "$STEPS/instrument"
             built=$(output last-good)
             INPUT_CAMPAIGN=nightly INPUT_BUDGET=1m INPUT_BINARY=$(output binary) INPUT_AGAINST_COMMIT=$(output commit) \
@@ -80,7 +80,7 @@ internal sealed class NightlyStepsTests
             output.Split('\n', StringSplitOptions.RemoveEmptyEntries),
             Is.EqualTo(
             [
-                "since project: success", "since harmless: failure", "since harmless: failure",
+                "guessed", "since project: success", "since harmless: failure", "since harmless: failure",
                 "since harmless: success", "since fixed: success",
             ]));
     }

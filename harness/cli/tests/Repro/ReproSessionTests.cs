@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -92,6 +93,7 @@ internal sealed class ReproSessionTests
             Direction = Direction.Stricter,
             Approval = $"{ApprovalLine.Create(Direction.Stricter, "redis GET", ["any"], "redis: GET k", "1")}",
             Wrong = wrong,
+            Severity = Severity.WrongAnswer,
         };
 
         await ProveAsync(

@@ -229,7 +229,7 @@ internal sealed class PairedRunsTests
     [TestCase(true, true, ExpectedResult = CauseStatus.New)]
     [TestCase(true, false, ExpectedResult = CauseStatus.Accepted)]
     [TestCase(false, true, ExpectedResult = CauseStatus.New)]
-    [TestCase(false, false, ExpectedResult = CauseStatus.Undecided)]
+    [TestCase(false, false, ExpectedResult = CauseStatus.SeenOnce)]
     public CauseStatus Lack_of_time_passes_only_a_known_issue_that_does_not_recur(bool isListed, bool recurs)
     {
         var shown = Clean with { Symptoms = [Stale with { IsAccepted = isListed }] };
@@ -240,6 +240,7 @@ internal sealed class PairedRunsTests
             runs.Add(recurs && !turn.IsBase ? shown : Clean, turn.IsBase);
 
         Assert.That(runs.Candidate, Has.Count.AtMost(recurs ? 5 : 3));
+        Assert.That(runs.Conclude().Verdict == Verdict.Valid, Is.EqualTo(isListed && !recurs));
         return runs.Conclude().Causes.Single().Status;
     }
 

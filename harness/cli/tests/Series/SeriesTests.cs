@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;

@@ -32,6 +32,7 @@ internal sealed class BuildFile : IDisposable
         Digest = Hash(_content);
         foreach (var part in BuildParts.List(path))
             _parts[part] = (FileStamp.Read(part), Hash(part));
+        HidesProgram = _parts.Count == 0 && BuildParts.HidesProgram(path);
         WholeDigest = _parts.Count == 0
             ? Digest
             : Convert.ToHexStringLower(SHA256.HashData(
@@ -43,6 +44,9 @@ internal sealed class BuildFile : IDisposable
 
     /// <summary>The digest of the file and its parts. It changes with the binary behind an unchanged wrapper.</summary>
     public string WholeDigest { get; }
+
+    /// <summary>Whether it is a wrapper whose program cannot be found, so that a rebuild goes unnoticed.</summary>
+    public bool HidesProgram { get; }
 
     /// <summary>Whether the path leads to a file with content that this user can read.</summary>
     public static bool CanRead(string path)

@@ -17,6 +17,11 @@ internal static partial class BuildParts
         return found.Skip(1);
     }
 
+    /// <summary>Checks whether a script starts a program that its words do not name, as through a variable.</summary>
+    public static bool HidesProgram(string program) =>
+        ReadScript(File.ResolveLinkTarget(program, returnFinalTarget: true)?.FullName ?? program) is { } script
+        && script.Contains("exec ", StringComparison.Ordinal) && !List(program).Any();
+
     private static IEnumerable<string> ListNamedBy(string program)
     {
         var target = File.ResolveLinkTarget(program, returnFinalTarget: true)?.FullName ?? program;

@@ -54,6 +54,12 @@ internal sealed class NamedBuilds : IDisposable
         }
     }
 
+    public static IEnumerable<string> ListWarnings() =>
+        from file in Current.Value?._files ?? []
+        where file.Value.Value.HidesProgram
+        orderby file.Key
+        select $"{file.Key} names no program, so a rebuild behind it goes unnoticed: write the program's path in it.";
+
     /// <summary>Returns the image that a name meant when it was first looked up on this Engine.</summary>
     public static EngineImage PinImage(string engine, string name, EngineImage found) =>
         Current.Value?._images.GetOrAdd((engine, name), found) ?? found;

@@ -14,4 +14,7 @@ internal sealed class Baseline
 
     /// <summary>The earlier campaign's result for each guarantee; empty if that release did not report them.</summary>
     internal ImmutableArray<PromiseRecord> Promises { get; init; } = [];
+
+    /// <inheritdoc cref="Sorting.OpenRuns"/>
+    internal ImmutableArray<CampaignRun> OpenRuns { get; init; } = [];
 }

@@ -68,6 +68,8 @@ internal static class CampaignPolicy
             missing.Add("no run tested its plan");
         if (result.LacksRuns)
             missing.AddRange(result.Left.Select(run => $"{run.Id} was not run"));
+        missing.AddRange(result.Left.Where(run => run.IsOpen)
+            .Select(run => $"{run.Id} did not pass in an earlier night, and was not repeated"));
         if (result.Campaign.IsComplete)
         {
             missing.AddRange(result.Campaign.Impossible);

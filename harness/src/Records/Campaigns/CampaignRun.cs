@@ -15,4 +15,7 @@ internal sealed record CampaignRun(string Name, string Driver, Plan Plan, string
 
     /// <summary>Whether the run is a user-defined scenario, which nightly campaigns run first.</summary>
     internal bool IsFromFile { get; init; }
+
+    /// <summary>Whether the run failed or was undecided in an earlier night, so that this one needs it.</summary>
+    internal bool IsOpen { get; init; }
 }

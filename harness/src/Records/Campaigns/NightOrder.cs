@@ -68,8 +68,8 @@ internal static class NightOrder
     }
 
     /// <summary>
-    /// Chooses the next run: a new user scenario, else one from the category furthest below its time share. Returns
-    /// null if there are no candidates.
+    /// Chooses the next run: an open one, a new user scenario, else one from the category furthest below its time
+    /// share. Returns null if there are no candidates.
     /// </summary>
     /// <param name="candidates">The runs that could begin now, in order.</param>
     /// <param name="spent">The seconds of every run that has begun.</param>
@@ -82,7 +82,8 @@ internal static class NightOrder
         var begun = spent.ToList();
         var dense = begun.Where(item => item.Run.Plan.Settings.Dense).ToList();
         var queue = candidates.OrderBy(CountThreats).ToList();
-        if (queue.Find(run => run.IsFromFile && !begun.Exists(item => item.Run.Name == run.Name)) is { } own)
+        if ((queue.Find(run => run.IsOpen)
+            ?? queue.Find(run => run.IsFromFile && !begun.Exists(item => item.Run.Name == run.Name))) is { } own)
             return own;
         if (dense.Sum(item => item.Seconds) <= DenseShare * begun.Sum(item => item.Seconds)
             && queue.Where(run => run.Plan.Settings.Dense)

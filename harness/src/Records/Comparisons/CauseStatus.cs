@@ -17,6 +17,9 @@ internal enum CauseStatus
 
     Undecided,
 
+    /// <summary>The candidate showed the cause once, and neither build has since.</summary>
+    SeenOnce,
+
     /// <summary>The cause occurs only on the base.</summary>
     Fixed,
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -30,12 +31,22 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
     [JsonIgnore]
     public string Appearance => new CauseIdentity(Signature, Signature) { Step = Step }.Appearance;
 
-    public Verdict Verdict => Status switch
+    /// <summary>Whether it is only a reply that a model rejects.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWrongAnswer { get; init; }
+
+    [JsonIgnore]
+    public Ruling Ruling => Status switch
     {
-        CauseStatus.Fixed or CauseStatus.Shared or CauseStatus.SharedElsewhere or CauseStatus.Accepted => Verdict.Valid,
-        CauseStatus.Undecided => Verdict.Unknown,
-        _ => Verdict.Invalid,
+        CauseStatus.Fixed => Ruling.Absent,
+        CauseStatus.Shared or CauseStatus.SharedElsewhere or CauseStatus.Accepted => Ruling.Alike,
+        CauseStatus.SeenOnce => Ruling.Once,
+        CauseStatus.Undecided => Ruling.Undecided,
+        _ => Ruling.Worse,
     };
+
+    public Verdict Verdict => ExitTable.Decide(
+        Ruling, IsGrave ? Severity.Grave : IsWrongAnswer ? Severity.WrongAnswer : Severity.Outage, Reference.Base);
 
     private string Words => Status switch
     {
@@ -47,8 +58,27 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
         CauseStatus.Shared => "also in the base",
         CauseStatus.SharedElsewhere => "in the base under another plan",
         CauseStatus.Accepted => "known, and not shown to be worse",
+        CauseStatus.SeenOnce => "seen once",
         _ => "unknown",
     };
+
+    /// <summary>Records the ruling on a cause's trials, with the words for it.</summary>
+    public static ComparedCause Of(string signature, TriedFinding found)
+    {
+        var theirs = found.Base!.Value;
+        var status = Rule.Decide(found) switch
+        {
+            Ruling.Worse when theirs.Shown == 0 => CauseStatus.New,
+            Ruling.Worse => Rule.IsProvenMoreFrequent(found) ? CauseStatus.MoreFrequent : CauseStatus.MoreDamage,
+            Ruling.Alike => theirs.Shown > 0 ? CauseStatus.Shared : CauseStatus.Accepted,
+            Ruling.Once => CauseStatus.SeenOnce,
+            _ => CauseStatus.Undecided,
+        };
+        return new(signature, status, found.Candidate.Runs == 0 ? found.First : found.Candidate, theirs)
+        {
+            IsWrongAnswer = found.Severity == Severity.WrongAnswer,
+        };
+    }
 
     /// <summary>The status and the counts, as in <c>new (your change: 4 of 4 runs; base: 0 of 4)</c>.</summary>
     public string FormatStatus() => $"{Words} (your change: {Candidate} runs; base: {Base})";

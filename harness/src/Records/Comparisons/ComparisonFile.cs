@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
@@ -51,12 +52,11 @@ internal static class ComparisonFile
             return null;
         try
         {
-            using var file = File.OpenRead(path);
-            return JsonSerializer.Deserialize<T>(file, Options);
+            return StoredJson.Parse<T>(File.ReadAllBytes(path), Options);
         }
         catch (JsonException e)
         {
-            throw new StoreException($"{path} is damaged at line {e.LineNumber + 1}: restore or remove it.", e);
+            throw new StoreException($"{path} is damaged at line {e.LineNumber + 1 ?? 1}: restore or remove it.", e);
         }
     }
 }

@@ -19,7 +19,7 @@ internal static class HarmOrder
 
     /// <summary>Returns the severity of a cause's known issue, or else of its worst finding.</summary>
     public static Harm HarmOf(Cause cause, IEnumerable<KnownIssue> issues) =>
-        FindIssue(cause, issues)?.MainHarm ?? cause.Consequences.Append(cause.Mechanism).Min(FindingHarms.Of);
+        FindIssue(cause, issues)?.MainHarm ?? cause.Consequences.Append(cause.Mechanism).Min(MechanismCatalogue.HarmOf);
 
     public static ImmutableArray<Cause> Sort(IEnumerable<Cause> causes, IEnumerable<KnownIssue> issues) =>
         [.. SortCauses(causes, cause => cause, issues)];

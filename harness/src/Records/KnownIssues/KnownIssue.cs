@@ -115,7 +115,8 @@ internal sealed record KnownIssue(string Id, string Link)
 
     internal Harm MainHarm => Harms is [var first, ..]
         ? first
-        : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("").Min(FindingHarms.Of);
+        : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("")
+            .Min(MechanismCatalogue.HarmOf);
 
     /// <summary>Whether the entry describes a bug, as opposed to only missing features or permitted errors.</summary>
     internal bool IsBug => Explanations.IsEmpty ? Lacks.IsEmpty : !LawfulEntry.Is(this);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -74,10 +75,18 @@ internal sealed record OutcomePolicy
             ComparisonResult.Undecided => OutcomeReason.ComparisonUndecided,
             ComparisonResult.NoWorse or ComparisonResult.NoWorseButUntested => null,
             _ when verdict.Verdict != Verdict.Invalid => null,
-            _ when AcceptsKnown && verdict.SeenOnce is { Accepted: true } && found.NewCauses.Length == 1 => null,
-            _ when !found.NewCauses.IsEmpty || found.KnownCauses.IsEmpty => OutcomeReason.NewCause,
-            _ => AcceptsKnown ? null : OutcomeReason.KnownNotAccepted,
+            _ when verdict.Causes.IsEmpty || found.NewCauses.Any(cause => Fails(verdict, cause, found)) =>
+                OutcomeReason.NewCause,
+            _ => found.KnownCauses.Any(cause => Fails(verdict, cause, found)) ? OutcomeReason.KnownNotAccepted : null,
         };
+
+    private bool Fails(RunVerdict verdict, Cause cause, RunOutcome found) => ExitTable.Decide(
+        verdict.SeenOnce is null ? Ruling.Alike : Ruling.Once,
+        CauseGravity.Of(cause),
+        Reference.None,
+        isListed: AcceptsKnown && CauseIdentity.IsCovered(cause),
+        isExcused: AcceptsKnown && verdict.SeenOnce is { Accepted: true } && found.NewCauses.Length == 1)
+        == Verdict.Invalid;
 
     private OutcomeReason CheckCoverage(
         RunVerdict verdict, RunOutcome found, ComparisonResult comparison, PreventedChecks prevented)

@@ -33,7 +33,7 @@ internal static class DifferenceGroups
 
     /// <summary>Returns the command whose reply is wrong; null if only its error changed, or for a life.</summary>
     public static string? FindWrongCommand(TwinDifference one) =>
-        one.IsOfLife || one.IsForReview || IsRewording(one) || one.Approval is null
+        one.IsOfLife || one.IsForReview || IsRewording(one) || one.IsOutage
             ? null
             : one.Operation.Split(' ')[0];
 
@@ -46,7 +46,8 @@ internal static class DifferenceGroups
     {
         if (first.Direction is Direction.Safer or Direction.New || first.Excuse is not null)
             return false;
-        if (first.Returns != other.Returns || (other.Approval is null && first.Approval is not null))
+        if (first.Returns != other.Returns || (other.IsOutage && !first.IsOutage && !first.IsOfLife)
+            || (other.Approval is null && first.Approval is not null))
             return false;
         if (first.IsOfLife || other.IsOfLife)
         {

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
@@ -15,6 +17,8 @@ internal sealed record TwinDifference(
     /// <summary>Ends the subject of a reply that a model rejects.</summary>
     public const string Rejected = " (rejected)";
 
+    private readonly string? _approval;
+
     private const int MaxShown = 600, Context = 100, MaxInLine = 80, LineContext = 30;
 
     /// <summary>Why it fails unapproved even if other changes are allowed; null if it does not.</summary>
@@ -22,6 +26,23 @@ internal sealed record TwinDifference(
 
     /// <summary>Null in a report of an earlier release.</summary>
     public Direction? Direction { get; init; }
+
+    /// <summary>Earlier releases stored none, so whatever a checker has objected to counts as grave.</summary>
+    [JsonIgnore]
+    public Severity Severity
+    {
+        get => StoredSeverity ?? this switch
+        {
+            { Direction: Twins.Direction.Broken } or { SharedExit: not null } => Severity.Outage,
+            { IsOfLife: false } when Wrong is not null || Subject?.EndsWith(Rejected, StringComparison.Ordinal) == true
+                || IsUndecryptable(Cause.Split(':')[0], Operation, Baseline, Candidate) => Severity.Grave,
+            _ => Severity.Change,
+        };
+        init => StoredSeverity = value;
+    }
+
+    [JsonIgnore]
+    public Ruling Ruling => SharedExit is not null ? Ruling.Alike : IsUnconfirmed ? Ruling.Undecided : Ruling.Worse;
 
     /// <inheritdoc cref="ApprovalLine.Subject"/>
     public string? Subject { get; init; }
@@ -70,7 +91,11 @@ internal sealed record TwinDifference(
     public string? Inside { get; init; }
 
     /// <summary>The line that approves this change in an approvals file; null if none can or must.</summary>
-    public string? Approval { get; init; }
+    public string? Approval { get => ExitTable.MayBeExcused(Severity) ? _approval : null; init => _approval = value; }
+
+    /// <summary>Whether a node has crashed or hung, or a fixed bug is back, which no changed reply explains.</summary>
+    [JsonIgnore]
+    public bool IsOutage => StoredSeverity is null ? _approval is null : Severity == Severity.Outage;
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsApproved { get; init; }
@@ -115,6 +140,14 @@ internal sealed record TwinDifference(
         get => Frames.IsEmpty ? null : Frames;
         init => Frames = value ?? [];
     }
+
+    [JsonInclude, JsonPropertyName("severity")]
+    private Severity? StoredSeverity { get; init; }
+
+    /// <summary>Checks whether only the candidate says that it cannot decrypt what a client asks for.</summary>
+    public static bool IsUndecryptable(string protocol, string operation, string old, string now) =>
+        (protocol != "admin" || operation.Contains("Raw", StringComparison.Ordinal))
+        && DecryptionFailures.Matches(now) && !DecryptionFailures.Matches(old);
 
     /// <summary>Trims two long responses to the region where they first differ.</summary>
     public static (string One, string Other) Excerpt(string one, string other)

@@ -5,7 +5,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -82,12 +84,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     [JsonIgnore]
     public string? Source { get; init; }
 
-    public Verdict Verdict => (Differences.Any(Fails), ListDoubts().Count) switch
-    {
-        (true, _) => Verdict.Invalid,
-        (_, 0) => Verdict.Valid,
-        _ => Verdict.Unknown,
-    };
+    public Verdict Verdict =>
+        Differences.Select(Decide).Append(ListDoubts() is [] ? Verdict.Valid : Verdict.Unknown).Max();
 
     public int Equal => Protocols.Sum(protocol => protocol.Equal);
 
@@ -100,8 +98,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         var path = Path.Combine(folder, FileName);
         try
         {
-            return File.Exists(path) && JsonSerializer.Deserialize<TwinReport>(File.ReadAllText(path), Json) is { } read
-                ? read with { Folder = folder }
+            return File.Exists(path)
+                ? StoredJson.Parse<TwinReport>(File.ReadAllBytes(path), Json) with { Folder = folder }
                 : null;
         }
         catch (JsonException failure)
@@ -231,14 +229,10 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         ]);
     }
 
-    public bool Fails(TwinDifference difference) => difference.SharedExit is null
-        ? IsOpen(difference) && (!AllowsChanges || difference.Wrong is not null)
-        : !AllowsSharedExits;
+    public bool Fails(TwinDifference difference) => Decide(difference) == Verdict.Invalid;
 
     /// <summary>Checks whether a difference is neither approved nor passes for a reason of its own.</summary>
-    public bool IsOpen(TwinDifference difference) =>
-        difference is { IsApproved: false, SharedExit: null, Fixes: null, Excuse: null, IsUnconfirmed: false }
-        && (Baseline == Clear || difference.Direction is not (Direction.Safer or Direction.New));
+    public bool IsOpen(TwinDifference difference) => difference.Ruling == Ruling.Worse && !IsExcused(difference);
 
     public string Label(TwinDifference difference) => difference switch
     {
@@ -277,6 +271,16 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         one.Violation is { } violation ? LifeViolations.Rank(violation) : LifeViolations.All.Length);
 
     private static string FormatTitle(ReportItem item) => $"{item.Label.ToUpperInvariant()} {item.Text}";
+
+    private Verdict Decide(TwinDifference difference) => ExitTable.Decide(
+        difference.Ruling,
+        difference.Severity,
+        AllowsSharedExits ? Reference.Base : Reference.None,
+        isExcused: IsExcused(difference) || (AllowsChanges && difference.Wrong is null));
+
+    private bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)
+        && (difference is { IsApproved: true } or { Fixes: not null } or { Excuse: not null }
+            || (Baseline != Clear && difference.Direction is Direction.Safer or Direction.New));
 
     private IEnumerable<string> FormatAll() => new TwinItems(this).List()
         .SelectMany(item => ItemText.FormatWhole(FormatTitle(item), item).Prepend(""))

@@ -103,6 +103,17 @@ internal sealed class NamedBuildsTests : IDisposable
         Assert.That(NamedBuilds.Pin(wrapper)!.WholeDigest, Is.Not.EqualTo(before.WholeDigest));
     }
 
+    [Test]
+    public void A_wrapper_that_names_no_program_gets_a_warning()
+    {
+        using var builds = Open();
+
+        NamedBuilds.Pin(Write("plain", $"exec {Write("real", "echo old")}"));
+        NamedBuilds.Pin(Write("hiding", "root=$(pwd); exec \"$root/built/node\""));
+
+        Assert.That(NamedBuilds.ListWarnings().Single(), Does.Contain("hiding names no program"));
+    }
+
     private NamedBuilds Open() => new(() => _isAborted = true);
 
     private string WriteLarge() => Write("node", $"echo old; exit\n{new string('#', BuildParts.MaxScriptBytes)}");

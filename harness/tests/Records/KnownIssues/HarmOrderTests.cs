@@ -32,8 +32,4 @@ internal sealed class HarmOrderTests
 
         static Cause Create(string name, string? known) => new(name, "", new Finding(name, ""), 1) { Known = known };
     }
-
-    [Test]
-    public void The_harm_table_names_only_existing_failure_modes() =>
-        Assert.That(FindingHarms.ByMechanism.Keys, Is.SubsetOf(MechanismCatalogue.Names.Add(Cause.NodeDown)));
 }

@@ -2,6 +2,7 @@ using System.Text;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
@@ -17,12 +18,14 @@ internal sealed class TwinItemsTests
 
     private static readonly TwinDifference Set = new("redis: SET differs", ["SET k v"], "SET", "1", "2")
     {
+        Severity = Severity.WrongAnswer,
         Wrong = "the model rejects it",
         Approval = "00000000000a changed redis SET: 1 -> 2; example: redis: SET k v",
     };
 
     private static readonly TwinDifference Get = new("redis: GET differs", ["SET k v", "GET k"], "GET", "3", "4")
     {
+        Severity = Severity.WrongAnswer,
         Wrong = "the model rejects it",
         Approval = "00000000000b changed redis GET: 3 -> 4; example: redis: GET k",
     };

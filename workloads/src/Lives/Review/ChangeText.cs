@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Verdicts;
@@ -33,7 +34,8 @@ internal static class ChangeText
                 .. IsExplainedByLogs(change) ? trial.Candidate.Evidence.Lines : [],
                 .. ChangedCode.Format(trial.Candidate.Evidence.ChangedCode),
             ],
-            Wrong = FindObjection(change),
+            Wrong = change.Objection,
+            Severity = change.Severity,
             Returns = change.Returns,
             Reproduction = FormatFile(change),
         };
@@ -44,28 +46,13 @@ internal static class ChangeText
         Describe(LifeChange.OfViolation(trial, violation)) with
         {
             Direction = Direction.Safer,
+            Severity = Severity.Change,
             Expected = null,
             Actual = null,
             Evidence = [],
             Wrong = null,
             Fixes = id,
         };
-
-    /// <summary>Says why a change fails even without <c>--same-answers</c>; null if it does not.</summary>
-    public static string? FindObjection(LifeChange change) => change switch
-    {
-        { Direction: Direction.Broken } => "it breaks an invariant, which no approval can allow",
-        { Direction: Direction.Safer or Direction.New or Direction.Reworded } => null,
-        { Direction: Direction.Halts } => "the base's node does not stop or stall in this way",
-        { Field: LifeOutcome.Queries or LifeOutcome.Writes or LifeOutcome.Leftovers } => null,
-        { Field: LifeOutcome.Reads } => change.Life.Has("rows") ? "a row that was changed on the disk is read" : null,
-        { Direction: Direction.Looser } => "a guard no longer refuses this input",
-        { Direction: Direction.Stricter } => "a new refusal needs an approval",
-        { Forks: true, Field: LifeOutcome.Answer } when change.Trial.Base!.IsRefused != change.Trial.Candidate.IsRefused
-            => "a refused call must store nothing",
-        { Forks: true } or { Field: LifeOutcome.Answer } => null,
-        _ => "a change to stored or reported keys, epochs or envelopes needs an approval",
-    };
 
     private static string NameCause(LifeChange change)
     {
@@ -75,6 +62,8 @@ internal static class ChangeText
         var words = change.Direction switch
         {
             Direction.Halts => change.Trial.Candidate.HasCrashed ? "it now crashes" : "a node now stops or stalls",
+            Direction.Looser when change is { Forks: false, Field: LifeOutcome.Status or LifeOutcome.Answer } =>
+                "its guard is gone, and another refuses",
             Direction.Looser => isStart ? "a damaged node runs that was refused before" : "it is now accepted",
             Direction.Stricter => "it is now refused",
             Direction.Safer => new StepCourse(change.Trial.Base!).Ending switch
@@ -88,9 +77,10 @@ internal static class ChangeText
         return change switch
         {
             { IsViolation: true } => change.Trial.Candidate.Describe(change.Now),
+            { Field: LifeOutcome.Missed } => $"{change.Subject} is not tested after {change.Item}: {change.Now}",
             { Direction: Direction.Broken } => "a row that was changed on the disk is served or hidden",
             { Direction: Direction.New } => $"the base lacks {change.Item}",
-            { Direction: Direction.Reworded } or { Direction: Direction.Changed, Forks: false } =>
+            { Direction: Direction.Reworded } or { Direction: Direction.Changed, Forks: false } or { Old: "" } =>
                 $"{title}: {change.Item}",
             _ => $"{title}: {words}, {input} {change.Item}",
         };

@@ -94,7 +94,10 @@ internal sealed partial class FactChanges(
     {
         // A report shows a new field after every step, so the first step says nothing about it.
         var isNewInReport = field == LifeOutcome.Report && old is "";
-        var direction = Directions.Decide(Ending.Accepts, Ending.Accepts);
+
+        // A read that leaves no fact was refused.
+        var isNewlyServed = field == LifeOutcome.Reads && old is "" && LifeViolations.Split(now).Detail is "";
+        var direction = Directions.Decide(isNewlyServed ? Ending.Refuses : Ending.Accepts, Ending.Accepts);
         return new(trial, direction, isNewInReport ? "" : subject, $"{field} {how}")
         {
             Field = field,

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
@@ -46,6 +47,28 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
 
     public bool IsViolation => Direction == Direction.Broken && Field == LifeOutcome.Violations;
 
+    public Severity Severity => IsViolation ? ExitTable.Classify(LifeViolations.HarmOf(Now))
+        : Direction != Direction.Broken ? Severity.Change
+        : Field == LifeOutcome.Missed ? Severity.Outage
+        : Severity.Grave;
+
+    /// <summary>Says why it fails even without <c>--same-answers</c>; null if it does not.</summary>
+    public string? Objection => this switch
+    {
+        { Field: LifeOutcome.Missed } => "a step that was not tested has not passed",
+        { Direction: Direction.Broken } => "it breaks an invariant, which no approval can allow",
+        { Direction: Direction.Safer or Direction.New or Direction.Reworded } => null,
+        { Direction: Direction.Halts } => "the base's node does not stop or stall in this way",
+        { Field: LifeOutcome.Queries or LifeOutcome.Writes or LifeOutcome.Leftovers } => null,
+        { Direction: Direction.Looser } => "a guard no longer refuses this input",
+        { Field: LifeOutcome.Reads } => Life.Has("rows") ? "a row that was changed on the disk is read" : null,
+        { Direction: Direction.Stricter } => "a new refusal needs an approval",
+        { Forks: true, Field: LifeOutcome.Answer } when Trial.Base!.IsRefused != Trial.Candidate.IsRefused =>
+            "a refused call must store nothing",
+        { Forks: true } or { Field: LifeOutcome.Answer } => null,
+        _ => "a change to stored or reported keys, epochs or envelopes needs an approval",
+    };
+
     /// <summary>The key of the report's entry, and of the approval's line, that this change belongs to.</summary>
     public string Entry => Direction switch
     {
@@ -66,7 +89,8 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
             Field = LifeOutcome.Violations,
             Now = violation,
             IsIn = outcome => outcome[LifeOutcome.Violations].Contains(violation),
-            IsExit = LifeViolations.Split(violation).Kind is LifeViolations.Stops or LifeViolations.PeerStops,
+            IsExit = LifeViolations.Split(violation).Kind
+                is LifeViolations.Stops or LifeViolations.PeerStops or LifeViolations.Crashes,
         };
 
     public static string Label(string line) => $"{Protocol}: {line}";

@@ -1,13 +1,13 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
 
 /// <summary>
-/// Decides what the trials of lives mean. It runs nothing, so <c>judge</c> gets the same result from stored trials.
+/// Hands the trials of lives to the rule. It runs nothing, so <c>judge</c> gets the same result from stored trials.
 /// </summary>
 /// <remarks>
 /// Each step is reviewed after the one before it: <see cref="StepReview"/> counts its differences, and
@@ -19,10 +19,8 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
     private readonly OrderedDictionary<string, LifeRecord> _records = new(StringComparer.Ordinal);
     private readonly List<LifeTrial> _examples = [];
     private readonly ImmutableArray<KnownIssue> _proved = [.. bugs.Gone];
+    private readonly LifeMemory _memory = new();
     private readonly Lock _lock = new();
-
-    /// <summary>The unlisted violations that both builds have had, each with the last fault before it.</summary>
-    private readonly HashSet<(string? Fault, string Violation)> _shared = [];
 
     private readonly ILookup<string, KnownIssue> _byShortest = bugs.Closed.Concat(bugs.Open)
         .SelectMany(issue => LifeBugs.ListShortest([issue]), (issue, life) => (issue, life))
@@ -59,14 +57,11 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
                 return;
             }
 
+            _memory.Add(trial, Bugs);
             _records.TryAdd($"{life}", new(life));
             _records[$"{life}"].Add(trial);
-            _shared.UnionWith(trial.Candidate[LifeOutcome.Violations]
-                .Where(one => trial.Base?[LifeOutcome.Violations].Contains(one) == true
-                    && LifeBugs.Find(Bugs.Open, life, one) is null)
-                .Select(violation => (life.Fault?.Step.Name, violation)));
             foreach (var issue in _byShortest[$"{life}"].Where(issue => !Fixes.ContainsKey(issue.Id)
-                && FindEffect(issue, life, trial.Base) is not null && DecideFix(issue, life) == Ruling.Fails))
+                && FindEffect(issue, life, trial.Base) is not null && IsFixed(issue, CountFix(issue, life))))
             {
                 Bugs = Bugs with { Gone = Bugs.Gone.Add(issue) };
                 Fixes = Fixes.SetItem(issue.Id, trial);
@@ -74,25 +69,13 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         }
     }
 
-    /// <summary>
-    /// Tests a fix as the reverse of a new bug: only the base must show it in its shortest life, again and again. An
-    /// exit with another text is no fix. <see cref="Ruling.Fails"/> means that the candidate has fixed it.
-    /// </summary>
-    public Ruling DecideFix(KnownIssue issue, Life life)
+    /// <summary>Checks whether a replay of a bug's shortest life may still prove that it is fixed.</summary>
+    public bool MayProveFix(KnownIssue issue, Life life)
     {
         lock (_lock)
         {
-            var trials = _records.GetValueOrDefault($"{life}")?.Trials ?? [];
-            var effects = trials.Select(one => FindEffect(issue, life, one.Base)).OfType<string>().ToList();
-            var kinds = effects.Select(effect => LifeViolations.Split(effect).Kind).ToHashSet(StringComparer.Ordinal);
-            var tally = new Tally(trials.Count, effects.Count, trials.Count(one =>
-                kinds.Overlaps(StepCourse.ListHarms(one.Candidate))
-                    || FindEffect(issue, life, one.Candidate) is not null));
-
-            // A bug whose fix is being proved was shown by the proof's first step.
-            return tally is { Hits: > 0, BaseHits: 0 } && _proved.Any(one => one.Id == issue.Id)
-                ? Ruling.Fails
-                : VerdictTable.Decide(Observation.RacyViolation, tally, Listing.None);
+            return !Fixes.ContainsKey(issue.Id)
+                && CountFix(issue, life) is { Candidate.Shown: > 0, Base.Shown: 0 } found && Rule.NeedsTrial(found);
         }
     }
 
@@ -123,13 +106,30 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         {
             return line.Protocol is not null ? true
                 : !_records.TryGetValue(line.Example, out var record) ? null
-                : Review(record).Findings.Any(one => one is { Ruling: not Ruling.Passes, Change: var change }
+                : Review(record).Findings.Any(one => one is { IsDismissed: false, Change: var change }
                     && line.Names(change.Direction, change.Subject, change.Item) && line.HasSameExample(change.Line));
         }
     }
 
     public static string? FindEffect(KnownIssue issue, Life life, LifeOutcome? side) =>
         side?[LifeOutcome.Violations].FirstOrDefault(violation => LifeBugs.Find([issue], life, violation) is not null);
+
+    /// <summary>
+    /// Counts a fix as the reverse of a new bug: only the base must show it in its shortest life, again and again. An
+    /// exit with another text is no fix.
+    /// </summary>
+    private TriedFinding CountFix(KnownIssue issue, Life life)
+    {
+        var trials = _records.GetValueOrDefault($"{life}")?.Trials ?? [];
+        var effects = trials.Select(one => FindEffect(issue, life, one.Base)).OfType<string>().ToList();
+        var kinds = effects.Select(effect => LifeViolations.Split(effect).Kind).ToHashSet(StringComparer.Ordinal);
+        return new(Severity.Outage, Standard.Step, new(effects.Count, trials.Count), Tally.Count(trials, one =>
+            kinds.Overlaps(StepCourse.ListHarms(one.Candidate)) || FindEffect(issue, life, one.Candidate) is not null));
+    }
+
+    /// <summary>A bug whose fix is being proved was shown by the proof's first step.</summary>
+    private bool IsFixed(KnownIssue issue, TriedFinding reversed) => reversed.Base is { Shown: 0 }
+        && (Rule.Decide(reversed) == Ruling.Worse || _proved.Any(one => one.Id == issue.Id));
 
     private List<LifeFinding> Excuse(IEnumerable<LifeFinding> findings)
     {
@@ -158,14 +158,11 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         var before = earlier is null ? StepReview.Start : Review(earlier);
         var parent = earlier?.Life.Depth == life.Depth - 1 ? earlier : null;
         object inputs =
-            (before, parent?.Keys, record.Trials.Count, record.CleanTrials, Bugs.Gone.Length, _shared.Count);
+            (before, parent?.Keys, record.Trials.Count, record.CleanTrials, Bugs.Gone.Length, _memory.Version);
         if (record.Cached is var (cached, known) && known.Equals(inputs))
             return cached;
-        var review = StepReview.Create(record, before, parent?.Keys, Bugs);
-        var invariants = new LifeInvariants(record, review, Bugs, one => _shared.Contains((life.Fault?.Step.Name, one)))
-        {
-            Before = parent?.Trials ?? [],
-        };
+        var review = StepReview.Create(record, before, parent?.Keys, Bugs, _memory);
+        var invariants = new LifeInvariants(record, review, Bugs, _memory) { Before = parent?.Trials ?? [] };
         review = review with { Findings = review.Findings.AddRange(invariants.List()) };
         record.Cached = (review, inputs);
         return review;

@@ -1,15 +1,14 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
 
-/// <summary>Decides which violations of one step count against the candidate.</summary>
+/// <summary>Counts each violation of one step on both builds.</summary>
 /// <param name="review">The differences of the step, and the fork that it lies behind.</param>
-/// <param name="isShared">
-/// Checks whether both builds have had an unlisted violation after the same fault, so that a race may cause it.
-/// </param>
-internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBugs bugs, Predicate<string> isShared)
+internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBugs bugs, LifeMemory memory)
 {
     /// <summary>The trials of the step before, if they were kept.</summary>
     public IReadOnlyList<LifeTrial> Before { get; init; } = [];
@@ -17,51 +16,79 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
     /// <summary>
     /// Whether the candidate goes further than the base for a good reason, and so may meet a bug that the base cannot.
     /// </summary>
-    private bool IsAheadOfBase => review.IsForked && review.Fork switch
-    {
-        null or { Direction: Direction.Safer or Direction.Stricter or Direction.New } => true,
-        var fork => new StepCourse(fork.Trial.Base!) is var old
-            && (old.Ending == Ending.Stalls || (old.Exit is not null && !fork.IsExit && bugs.IsTextOfFixed(old.Exit))),
-    };
+    private bool IsAheadOfBase => review.IsForked
+        && step.Trials.TrueForAll(trial => trial.Base is null || !IsServing(trial.Base))
+        && review.Fork switch
+        {
+            null or { Direction: Direction.Safer or Direction.Stricter or Direction.New } => true,
+            var fork => new StepCourse(fork.Trial.Base!) is var old && (old.Ending == Ending.Stalls
+                || (old.Exit is not null && !fork.IsExit && bugs.IsTextOfFixed(old.Exit))),
+        };
 
     public IEnumerable<LifeFinding> List() => step.Trials
         .SelectMany(trial => trial.Candidate[LifeOutcome.Violations], LifeChange.OfViolation)
-        .DistinctBy(change => change.Now).Where(change => !IsUnrepaired(change)).Select(Decide);
+        .DistinctBy(change => change.Now).Where(change => !IsUnrepaired(change)).Select(Count).OfType<LifeFinding>();
 
-    /// <summary>Returns the id of the open bug that lists a violation, in this life or as an exit in any.</summary>
-    public static (string? Id, Listing Listing) FindOpen(LifeChange change, LifeBugs bugs)
+    /// <summary>Finds the open bug that lists a violation, either in this life or as an exit in any.</summary>
+    public static (string? Id, bool IsInThisLife) FindOpen(LifeChange change, LifeBugs bugs)
     {
         if (LifeBugs.Find(bugs.Open, change.Life, change.Now) is { } issue)
-            return (issue.Id, Listing.Open);
-        var id = change.Trial.Candidate.Errors
+            return (issue.Id, true);
+        var ids = change.Trial.Candidate.Errors
             .Where(error => change.IsExit && change.Now.EndsWith(error.Signature, StringComparison.Ordinal))
-            .Select(error => KnownExits.FindSimilar(error, bugs.Open)).FirstOrDefault(found => found is not null);
-        return (id, id is null ? Listing.None : Listing.OpenElsewhere);
+            .Select(error => KnownExits.FindSimilar(error, bugs.Open));
+        return (ids.FirstOrDefault(id => id is not null), false);
     }
+
+    private static bool IsServing(LifeOutcome outcome) => new StepCourse(outcome).Ending == Ending.Accepts
+        && !outcome[LifeOutcome.Violations].Contains(LifeViolations.NotServing);
 
     /// <summary>If both builds exit and only the text differs, that is a rewording. A new crash is not.</summary>
     private static bool IsInBase(LifeChange change, LifeTrial trial) => trial.Base is { } old && (change.IsIn(old)
         || (change.IsExit && StepCourse.ListHarms(old).Contains(change.Subject, StringComparer.Ordinal)
             && (old.HasCrashed || !trial.Candidate.HasCrashed)));
 
-    private LifeFinding Decide(LifeChange change)
+    /// <summary>Checks whether a violation rests only on requests that were not served, which prove nothing.</summary>
+    private static bool IsSilence(LifeChange change, LifeOutcome side) => change.Subject switch
     {
-        var (trials, (id, listing)) = (step.Trials, FindOpen(change, bugs));
-        var tally = new Tally(
-            trials.Count + step.CleanTrials,
-            trials.Count(trial => change.IsIn(trial.Candidate)),
-            trials.Exists(trial => trial.Base is not null) ? trials.Count(trial => IsInBase(change, trial)) : null);
-        if (listing == Listing.Open && IsAheadOfBase)
-            return new(change, tally, Ruling.Passes) { IsAhead = true };
-        var closed = listing == Listing.Open ? null : LifeBugs.Find(bugs.Closed, change.Life, change.Now);
+        LifeViolations.NotServing => true,
+        LifeViolations.Unreadable => (side.IsVoid || side[LifeOutcome.Stuck].Count > 0)
+            && !side[LifeOutcome.Reads].Any(DecryptionFailures.Matches),
+        _ => change.IsExit && side.IsStruckByRace,
+    };
 
-        // A node that is still busy with a call has lost nothing.
-        var isSlow = change.Subject == LifeViolations.NotServing || (change.Subject == LifeViolations.Unreadable
-            && trials.TrueForAll(one => !change.IsIn(one.Candidate) || one.Candidate[LifeOutcome.Stuck].Count > 0));
-        var isRacy = isSlow || (closed is null && (id is not null || isShared(change.Now)));
-        var observation = isRacy ? Observation.RacyViolation : Observation.Violation;
-        var ruling = VerdictTable.Decide(observation, tally, closed is null ? listing : Listing.Fixed);
-        return new(change with { Returns = closed?.Id }, tally, ruling) { IsRacy = isRacy };
+    /// <summary>Returns null for the silence of trials that have all missed their aim.</summary>
+    private LifeFinding? Count(LifeChange change)
+    {
+        var isSilence = step.Trials.TrueForAll(one => !change.IsIn(one.Candidate) || IsSilence(change, one.Candidate));
+        var ours = step.Count(step.Trials.Where(one => Counts(one.Candidate)), one => change.IsIn(one.Candidate));
+        if (ours.Runs == 0 && !step.Trials.Exists(one => one.Candidate.IsStarved))
+            return null;
+        var (id, isOpenHere) = FindOpen(change, bugs);
+        var closed = isOpenHere ? null : LifeBugs.Find(bugs.Closed, change.Life, change.Now);
+        var isAhead = isOpenHere && IsAheadOfBase;
+        var paired = step.Trials.FindAll(one => one.Base is not null && Counts(one.Base));
+        Tally? theirs = isAhead || closed is not null || paired is []
+            ? null
+            : step.Count(paired, one => IsInBase(change, one));
+
+        // etcd's library panics at a Raft log that has gone back. Only a base can show that a build need not.
+        var isExpected = isOpenHere || (change.Subject == LifeViolations.Crashes
+            && change.Life.ListFaults().Exists(fault => fault.Step is { Verb: "old" } old && old.Has("log")));
+        var isRacy = isSilence || (closed is null && (id is not null || memory.IsShared(change)));
+        var found = new TriedFinding(isSilence ? Severity.Outage : change.Severity, Standard.Step, ours, theirs)
+        {
+            IsListed = theirs is null && closed is null
+                && (isExpected || (id is not null && ours.Shown < Standard.Step.Hits)),
+            IsRacy = isRacy && !(theirs is null && isExpected),
+        };
+        return new(change with { Returns = closed?.Id }, found)
+        {
+            IsAhead = isAhead && !step.Trials.Exists(one => IsInBase(change, one)),
+            IsFutile = isSilence && step.IsMostlyVoid,
+        };
+
+        bool Counts(LifeOutcome side) => !isSilence || !side.IsVoid;
     }
 
     /// <summary>If the repair could not undo the damage, the same refusal is right.</summary>

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
 
@@ -18,9 +18,9 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
 
     /// <summary>Checks whether a finding fails the comparison once it is confirmed.</summary>
     public bool Fails(LifeFinding finding) =>
-        !finding.Passes && (!empty.AllowsChanges || ChangeText.FindObjection(finding.Change) is not null);
+        !finding.Passes && (!empty.AllowsChanges || finding.Change.Objection is not null);
 
-    public bool IsProven(LifeFinding finding) => finding.Ruling == Ruling.Fails && Fails(finding);
+    public bool IsProven(LifeFinding finding) => finding.IsConfirmed && Fails(finding);
 
     /// <summary>Finds a violation again in a shorter or plainer life; null if that life does not show it.</summary>
     public LifeChange? FindAgain(LifeChange change, LifeTrial trial) => trial.Candidate[LifeOutcome.Violations]
@@ -89,7 +89,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
     private static IEnumerable<string> Label(IEnumerable<string> lines) => lines.Select(LifeChange.Label);
 
     private static bool IsProvenBroken(LifeFinding finding) =>
-        finding is { Ruling: Ruling.Fails, Change.Direction: Direction.Broken };
+        finding is { IsConfirmed: true, Change.Direction: Direction.Broken };
 
     /// <summary>
     /// Lists each proven violation once, the worst first. A later step of the same life counts only if it does worse
@@ -102,7 +102,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
             return [];
         var worst = proven.Min(change => change.Rank);
         var candidates = proven.Concat(all
-            .Where(one => one is { IsFirm: true, IsRacy: false, Change.IsViolation: true })
+            .Where(one => one is { IsFirm: true, Trials.IsRacy: false, Change.IsViolation: true })
             .Select(one => one.Change).Where(change => change.Rank.CompareTo(worst) < 0));
         var listed = new List<LifeChange>();
         foreach (var change in candidates.OrderBy(change => (change.Rank, change.Life.Depth)))
@@ -116,7 +116,8 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
     }
 
     private static string DescribeDoubt(LifeFinding finding) => $"{ChangeText.Describe(finding.Change).Cause}, "
-        + $"in too few replays to be sure, after: {string.Join("; ", finding.Change.Life.Describe())}";
+        + (finding.Ruling == Ruling.Once ? "once and in no replay" : "in too few replays to be sure")
+        + $", after: {string.Join("; ", finding.Change.Life.Describe())}";
 
     private static LifeFrame Draw(LifeTrial trial) =>
         new(trial.Life.Describe().Last().Split(". ", 2)[1], trial.Base?.ToSide(), trial.Candidate.ToSide());
@@ -126,8 +127,8 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
         var missed = steps.Where(step => step.Review.Missed is not null)
             .GroupBy(step => step.Review.Missed, step => step.Life, StringComparer.Ordinal)
             .Select(same => $"{TextLayout.Count(same.Count(), "case")} in which {same.Key}, such as: {same.First()}");
-        var varying = all.Where(one => one is { Ruling: Ruling.Passes, Tally: { Trials: > 1 } tally }
-                && (tally.Hits < tally.Trials || tally.BaseHits % tally.Trials > 0))
+        var varying = all.Where(one => one is { IsDismissed: true, Trials.Candidate: { Runs: > 1 } ours }
+                && (ours.Shown < ours.Runs || one.Trials.Base?.Shown % ours.Runs > 0))
             .DistinctBy(one => $"{one.Change.Life}").Count();
         return varying == 0
             ? missed
@@ -150,19 +151,19 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
             select Describe(entry, changes) with { IsUnconfirmed = !isRed && Fails(entry[0]) };
 
         // All that has shown in every trial and needs an approval is listed, so that one run finds it all.
-        // A busy machine can make the base stall once, so a change that passes by itself must have recurred.
+        // The base fails in streaks too, so the candidate is safer only if that is confirmed, or a fix explains it.
         bool IsListed(List<LifeFinding> entry) => entry[0] switch
         {
-            { Passes: false } first => Fails(first) || entry.Exists(one => one.Ruling == Ruling.Fails),
+            { Passes: false } first => Fails(first) || entry.Exists(one => one.IsConfirmed),
             { ApprovedBy: not null } or { Change.Direction: Direction.New } => true,
-            _ => entry.Sum(one => one.Tally.Hits) > 1,
+            _ => entry.Exists(one => one.IsConfirmed || one.Change.Fixes is not null),
         };
     }
 
     /// <summary>Describes the findings of one change, by the steadiest of them that has the shortest life.</summary>
     private TwinDifference Describe(List<LifeFinding> entry, List<LifeFinding> all)
     {
-        var first = entry.MinBy(one => (one.Ruling != Ruling.Fails, one.Tally.Hits < one.Tally.Trials))!;
+        var first = entry.MinBy(one => (!one.IsConfirmed, !one.IsSteady))!;
         var (change, items) = (first.Change, entry.Select(one => one.Change.Item).Distinct(StringComparer.Ordinal));
         var described = (Fails(first) ? Illustrate(change) : ChangeText.Describe(change)) with { Items = [.. items] };
         if (first.NeedsNoApproval)
@@ -191,15 +192,15 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
 
     private IEnumerable<string> ListNotes(List<LifeFinding> all)
     {
-        var passed = all.Where(one => one is { Ruling: Ruling.Passes, Change.IsViolation: true })
-            .Select(one => (one.Change, IsInBase: one.Tally.BaseHits > 0,
+        var passed = all.Where(one => one is { IsDismissed: true, Change.IsViolation: true })
+            .Select(one => (one.Change, IsInBase: one.Trials.Base?.Shown > 0,
                 Open: LifeInvariants.FindOpen(one.Change, findings.Bugs)))
-            .ToLookup(one => one is { IsInBase: true, Open.Listing: not Listing.Open });
+            .ToLookup(one => one is { IsInBase: true, Open.IsInThisLife: false });
         foreach (var change in passed[true].Select(one => one.Change).DistinctBy(change => change.Now))
             yield return $"not listed, but also in the base: {LifeViolations.Describe(change.Now)} ({change.Life})";
         if (ListIds(passed[false].Select(one => one.Open.Id)) is not "" and var known)
             yield return $"known bugs seen: {known}";
-        var ahead = all.Where(one => one is { IsAhead: true, Tally.BaseHits: 0 });
+        var ahead = all.Where(one => one.IsAhead);
         if (ListIds(ahead.Select(one => LifeInvariants.FindOpen(one.Change, findings.Bugs).Id)) is not "" and var met)
             yield return $"where it goes further than the base, the {empty.Candidate} build meets {met}";
 

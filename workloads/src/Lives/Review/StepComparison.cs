@@ -20,13 +20,13 @@ internal sealed partial class StepComparison
     private readonly StepCourse _oldCourse, _course;
     private readonly ImmutableHashSet<string> _ignored;
 
-    /// <summary>The kinds of violation that only the base has.</summary>
+    /// <inheritdoc cref="StepCourse.ListSpared"/>
     private readonly List<string> _spared;
 
     private StepComparison(LifeTrial trial, ImmutableHashSet<string> ignored)
     {
         (_trial, _old, _now, _ignored) = (trial, trial.Base!, trial.Candidate, ignored);
-        (_oldCourse, _course, _spared) = (new(_old), new(_now), StepCourse.ListOwnHarms(_old, _now));
+        (_oldCourse, _course, _spared) = (new(_old), new(_now), StepCourse.ListSpared(_old, _now));
     }
 
     private Life Life => _trial.Life;
@@ -70,6 +70,41 @@ internal sealed partial class StepComparison
         return errors;
     }
 
+    /// <summary>
+    /// Finds a lost guard behind a rewording or a new call: the candidate gets further before it exits, gives an error
+    /// that the base has for other input, or accepts a call that the base has. A listed bug's error is no guard.
+    /// </summary>
+    public static LifeChange FindLostGuard(LifeChange change, LifeMemory memory, LifeBugs bugs)
+    {
+        var (life, old, now, _) = change.Trial;
+        var isLost = (change.Direction, change.Field) switch
+        {
+            (Direction.Reworded, LifeOutcome.Status) when !bugs.IsTextOfFixed(old!.Exit!) =>
+                (TouchesSidecar(now) && !TouchesSidecar(old) && old[LifeOutcome.Leftovers].Count > 0)
+                || (memory.IsGuardOfBase("", now.Exit!)
+                    && !bugs.Open.Any(issue => KnownExits.ListsInLives(issue, old.Exit!))),
+            (Direction.Reworded, LifeOutcome.Answer) => memory.IsGuardOfBase(life.Step.Subject, change.Now),
+            (Direction.New, _) =>
+                memory.IsCallOfBase(life.Step) && now[LifeOutcome.Answer].Contains(LifeOutcome.Accepted),
+            _ => false,
+        };
+        return !isLost ? change : new(change.Trial, Direction.Looser, NameSubject(life), NameGuard(life))
+        {
+            Field = change.Field,
+            Old = change.Old,
+            Now = change.Now,
+            IsIn = change.IsIn,
+            Forks = change.Forks,
+            Hides = change.Hides,
+            IsExit = change.IsExit,
+        };
+
+        static bool TouchesSidecar(LifeOutcome side) =>
+            side[LifeOutcome.Leftovers].Contains(LifeOutcome.ChangedByStart);
+    }
+
+    private static string NameGuard(Life life) => string.Join(", ", life.Input.Prepend($"phase {life.PhaseName}"));
+
     private LifeChange Fork(int? keysBefore, LifeBugs bugs)
     {
         var (old, now) = StepCourse.Contrast(_oldCourse, _course);
@@ -100,9 +135,8 @@ internal sealed partial class StepComparison
     }
 
     /// <summary>Names the unrepaired faults, or else the phase. A lost guard is approved for one phase only.</summary>
-    private string NameInput(Direction direction) => Life.Input.IsEmpty || direction == Direction.Looser
-        ? string.Join(", ", Life.Input.Prepend($"phase {Life.PhaseName}"))
-        : string.Join(", ", Life.Input);
+    private string NameInput(Direction direction) =>
+        Life.Input.IsEmpty || direction == Direction.Looser ? NameGuard(Life) : string.Join(", ", Life.Input);
 
     private List<LifeChange> ListDetails(LifeBugs bugs)
     {

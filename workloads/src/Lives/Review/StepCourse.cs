@@ -18,12 +18,7 @@ internal sealed partial class StepCourse
         _outcome = outcome;
         var calls = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var call in outcome[LifeOutcome.Answer].Select(fact => Reply.Match(fact)).Where(one => one.Success))
-        {
-            // A node that halts resets its streams, which is not a refusal.
-            var isReset = call.Value.Contains("reset the stream", StringComparison.Ordinal);
-            calls[call.Groups["name"].Value] = isReset ? NoAnswer : call.Groups["reply"].Value;
-        }
-
+            calls[call.Groups["name"].Value] = IsUnanswered(call.Value) ? NoAnswer : call.Groups["reply"].Value;
         Calls = calls.ToImmutable();
         Exit = outcome.Exit
             ?? outcome[LifeOutcome.Peer].FirstOrDefault(LifeOutcome.IsExit)?[LifeOutcome.Exits.Length..];
@@ -73,9 +68,15 @@ internal sealed partial class StepCourse
     /// <summary>Whether a fact of the field <c>reply</c> is the result of a call, and not its content.</summary>
     public static bool IsCallResult(string fact) => Reply.IsMatch(fact);
 
-    /// <summary>Lists the kinds of violation that one outcome has and another lacks.</summary>
-    public static List<string> ListOwnHarms(LifeOutcome own, LifeOutcome other) =>
-        [.. ListHarms(own).Except(ListHarms(other), StringComparer.Ordinal)];
+    /// <summary>A node that halts resets its streams, which is not a refusal.</summary>
+    public static bool IsUnanswered(string reply) =>
+        reply == NoAnswer || reply.Contains("reset the stream", StringComparison.Ordinal);
+
+    /// <summary>Lists the kinds of violation that only the base has, unless the candidate has one of its own.</summary>
+    public static List<string> ListSpared(LifeOutcome old, LifeOutcome now) =>
+        ListHarms(now).Except(ListHarms(old), StringComparer.Ordinal).Any()
+            ? []
+            : [.. ListHarms(old).Except(ListHarms(now), StringComparer.Ordinal)];
 
     public static IEnumerable<string> ListHarms(LifeOutcome outcome) =>
         outcome[LifeOutcome.Violations].Select(violation => LifeViolations.Split(violation).Kind);

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
-using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
 
@@ -16,7 +16,7 @@ internal sealed record StepReview
     /// <summary>Whether the builds are on different paths, so that only invariants can be checked.</summary>
     public bool IsForked { get; init; }
 
-    /// <summary>The change that has forked the life; null if a step has missed its aim instead.</summary>
+    /// <summary>The change that has forked the life; null if a step's trials were void instead.</summary>
     public LifeChange? Fork { get; init; }
 
     /// <summary>The facts, queries and texts that earlier changes hide.</summary>
@@ -33,15 +33,20 @@ internal sealed record StepReview
 
     /// <summary>Counts the trials of a step, given the review of the step before it.</summary>
     /// <param name="keysBefore">The candidate's <see cref="StepComparison.DigestKeys"/> before the step.</param>
-    public static StepReview Create(LifeRecord step, StepReview before, int? keysBefore, LifeBugs bugs)
+    public static StepReview Create(
+        LifeRecord step, StepReview before, int? keysBefore, LifeBugs bugs, LifeMemory memory)
     {
         // A trial that has let the timers run out is in another state, so only its exits count.
         var paired = step.Trials.FindAll(trial => trial.Base is not null);
         var plain = paired.FindAll(trial => trial.Kind != TrialKind.Rested);
-        var aimed = plain.FindAll(trial => trial.Missed is null);
+        var aimed = plain.FindAll(trial => !trial.IsVoid);
         var review = before with { Findings = [], Missed = null, SparesBase = null, IsCompared = !before.IsForked };
         if (plain is [var first, ..] && aimed is [])
-            return review with { IsForked = true, IsCompared = false, Missed = first.Missed };
+        {
+            review = review with { IsForked = true, IsCompared = false, Missed = first.Missed };
+            return before.IsForked ? review : review with { Findings = [.. CountVoid(step, plain)] };
+        }
+
         if (before.IsForked)
         {
             return Agrees(step, aimed, before.Ignored, bugs)
@@ -52,14 +57,15 @@ internal sealed record StepReview
         // A later trial has more evidence, such as the nodes' logs.
         var findings = Enumerable.Reverse(aimed)
             .SelectMany(trial => StepComparison.List(trial, keysBefore, before.Ignored, bugs))
+            .Select(change => StepComparison.FindLostGuard(change, memory, bugs))
             .DistinctBy(change => (change.Direction, change.Subject, change.Item, change.Now))
-            .Select(change => Count(change, change.IsExit ? paired.FindAll(one => one.Missed is null) : aimed, step))
+            .Select(change => Count(change, change.IsExit ? paired.FindAll(one => !one.IsVoid) : aimed, step))
             .ToList();
         var firm = findings.Where(one => one.IsFirm).Select(one => one.Change).ToList();
 
         // An unsteady difference forks the life too, unless it would only excuse what follows.
         var fork = firm.Find(change => change.Forks) ?? findings.Find(one =>
-            one is { Ruling: not Ruling.Passes, Change: { Forks: true, Direction: not Direction.Safer } })?.Change;
+            one is { IsDismissed: false, Change: { Forks: true, Direction: not Direction.Safer } })?.Change;
         return review with
         {
             Findings = [.. findings.Select(one => ShareFix(one, firm))],
@@ -72,11 +78,32 @@ internal sealed record StepReview
 
     private static LifeFinding Count(LifeChange change, List<LifeTrial> trials, LifeRecord step)
     {
-        var tally = new Tally(
-            trials.Count + step.CleanTrials,
-            trials.Count(one => change.IsIn(one.Candidate)),
-            trials.Count(one => change.IsIn(one.Base!)));
-        return new(change, tally, VerdictTable.Decide(Observation.StepChange, tally, Listing.None));
+        var ours = step.Count(trials, one => change.IsIn(one.Candidate));
+        var theirs = step.Count(trials, one => change.IsIn(one.Base!));
+        return new(change, new(change.Severity, Standard.Step, ours, theirs)) { IsFutile = step.IsMostlyVoid };
+    }
+
+    /// <summary>
+    /// Rules on a step whose trials were all void. A starved step is yet to be tested. Otherwise it counts only if the
+    /// candidate alone keeps missing its aim, which may be approved if the candidate serves meanwhile.
+    /// </summary>
+    private static IEnumerable<LifeFinding> CountVoid(LifeRecord step, List<LifeTrial> trials)
+    {
+        var (last, isOwn) = (trials[^1], trials.TrueForAll(one => one.Candidate.IsVoid && !one.Base!.IsVoid));
+        var isStarved = trials.Exists(one => one.Differs && (one.Candidate.IsStarved || one.Base!.IsStarved));
+        if (step.CleanTrials > 0 || !(isOwn || isStarved))
+            yield break;
+        var serves = !isStarved && last.Candidate[LifeOutcome.Violations].Count == 0;
+        var direction = serves ? Direction.Halts : Direction.Broken;
+        var change = new LifeChange(last, direction, StepComparison.NameSubject(step.Life), step.Life.Step.Name)
+        {
+            Field = LifeOutcome.Missed,
+            Old = $"{new StepCourse(last.Base!)}",
+            Now = isStarved ? "the machine was behind" : last.Missed ?? "a listed race ended a node before it",
+        };
+        var (count, standard) = (isOwn ? trials.Count : 0, Standard.Step with { Patience = 0 });
+        var found = new TriedFinding(change.Severity, standard, new(count, count), new Tally(0, count));
+        yield return new(change, found with { IsRacy = !isStarved }) { IsFutile = step.IsMostlyVoid };
     }
 
     /// <summary>A fix that explains one fact explains all that it hides, such as the epochs of other fields.</summary>
@@ -97,8 +124,7 @@ internal sealed record StepReview
     private static LifeChange? FindHarmfulInput(LifeChange? fork, List<LifeTrial> trials) =>
         fork is { IsRefusal: true, Life.IsDamaged: true } && (fork.Direction == Direction.Safer
             || (trials is not [] && trials.TrueForAll(trial =>
-                StepCourse.ListOwnHarms(trial.Base!, trial.Candidate)
-                    .Exists(kind => kind != LifeViolations.NotServing))))
+                StepCourse.ListSpared(trial.Base!, trial.Candidate).Exists(kind => kind != LifeViolations.NotServing))))
             ? fork
             : null;
 }

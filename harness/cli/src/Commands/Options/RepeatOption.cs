@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 

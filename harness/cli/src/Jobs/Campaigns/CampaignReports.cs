@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Points;
 
@@ -29,6 +30,7 @@ internal static class CampaignReports
         await File.WriteAllTextAsync(
             Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result, folder.Root));
         SubjectFile.Write(folder, result.Campaign.Tested);
+        OpenRuns.Write(result, folder.Root);
         await using (var verdict = File.Create(folder.Verdict))
             CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))

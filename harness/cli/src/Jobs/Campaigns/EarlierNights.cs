@@ -14,7 +14,7 @@ internal static class EarlierNights
 {
     private const int MaxRuns = 5_000;
 
-    /// <summary>Orders this shard's runs: regression runs of fixed bugs first, then the least recently run.</summary>
+    /// <summary>Orders this shard's runs: open ones, those of fixed bugs, then the least recently run.</summary>
     public static async Task<ImmutableArray<CampaignRun>> SortAsync(
         CampaignOrder order, TextWriter output, CancellationToken stop)
     {
@@ -32,9 +32,20 @@ internal static class EarlierNights
         var own = order.Campaign.Runs.Select(run => run.Id).ToHashSet(StringComparer.Ordinal);
         var queue = NightOrder.LongestWaitingFirst(order.AllRuns, earlier);
         var ofFixed = order.KnownIssues.Fixed.Select(new ReproFiles(order.KnownIssues).FindScenarioName);
-        var first = queue.IntersectBy(ofFixed, run => run.Name, StringComparer.Ordinal);
+        var first = order.AllRuns.Where(run => run.IsOpen)
+            .Concat(queue.IntersectBy(ofFixed, run => run.Name, StringComparer.Ordinal));
         return [.. first.UnionBy(queue, run => run.Id, StringComparer.Ordinal).Where(run => own.Contains(run.Id))];
     }
+
+    /// <summary>Puts before a night's runs those that the last night left open, if these builds can run them.</summary>
+    public static ImmutableArray<CampaignRun> AddOpen(
+        ImmutableArray<CampaignRun> runs, Baseline? baseline, ImmutableArray<CampaignSubject> subjects) =>
+    [
+        .. (baseline?.OpenRuns ?? [])
+            .Where(run => subjects.Any(one =>
+                one.DriverName == run.Driver && (!run.Plan.Settings.Upgrades || one.Node.Previous is not null)))
+            .UnionBy(runs, run => run.Id, StringComparer.Ordinal),
+    ];
 
     /// <summary>
     /// Counts the situations that earlier nights' swarm plans covered. Tonight's runs are excluded, so all shards and a

@@ -10,6 +10,9 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>The requests or steps that demonstrate the bug or explain the failed attempt.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
+    /// <summary>The row and its wrong reply, without the names that vary from round to round; null for none.</summary>
+    public string? WrongReply { get; init; }
+
     /// <summary>The life that has failed, if one has.</summary>
     public FailedLife? Life { get; init; }
 

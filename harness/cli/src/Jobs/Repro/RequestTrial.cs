@@ -141,6 +141,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             {
                 Details =
                     [.. Shorten(lines), $"  expected: {RequestRow.Fill(row.Expected, space)}", $"  actual:   {actual}"],
+                WrongReply = $"{row.Text} {actual}".Replace(space, "", StringComparison.Ordinal),
             };
         }
 

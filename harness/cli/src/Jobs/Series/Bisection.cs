@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -16,7 +17,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 /// </summary>
 /// <remarks>
 /// <see cref="ComparisonGroup"/> schedules the runs, <see cref="PairedRuns"/> collects them per plan, and
-/// <see cref="DecisionRule"/> tests each cause for significance. <see cref="BaseResults"/> caches the base's runs.
+/// <see cref="Rule"/> tests each cause for significance. <see cref="BaseResults"/> caches the base's runs.
 /// </remarks>
 internal sealed class BuildComparer : IDisposable
 {

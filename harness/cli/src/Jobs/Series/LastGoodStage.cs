@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -149,7 +150,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
     {
         var seen = CauseSorting.ListNew(context.Runs.Outcomes);
         var failures = others.Where(one => one.Verdict == Verdict.Invalid
-                || (CauseGravity.IsGrave(one.Signature, one.Step) && !seen.Contains(one.Appearance)))
+                || (CauseGravity.Of(one.Signature, one.Step) == Severity.Grave && !seen.Contains(one.Appearance)))
             .Select(one => new Retrial(one.Appearance, RetrialKind.Repeats, one))
             .ToLookup(trial => seen.Contains(trial.Cause));
         _result = _result with

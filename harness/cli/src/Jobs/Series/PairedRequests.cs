@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
@@ -10,9 +11,6 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 /// <summary>Sends a request file to two builds, round by round, until it is clear whether both have its bug.</summary>
 internal static class PairedRequests
 {
-    /// <summary>The chance that a bug of both builds is blamed on the newer.</summary>
-    private const double Significance = 0.001;
-
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns null if the file does not decide, or a build does not start.</summary>
@@ -35,34 +33,37 @@ internal static class PairedRequests
         }
 
         // An exit of the node is another bug than the wrong answer.
-        async Task<Verdict> SendAsync(RequestCluster cluster) =>
-            await new RequestTrial(file, cluster) { Rounds = 1 }.RunAsync(stop) is var result
+        async Task<ReproResult?> SendAsync(RequestCluster cluster) =>
+            await new RequestTrial(file, cluster) { Rounds = 1 }.RunAsync(stop) is { Verdict: not Verdict.Unknown } sent
             && await cluster.Open(file).FindExitAsync(waits: false, stop) is null
-                ? result.Verdict
-                : Verdict.Unknown;
+                ? sent
+                : null;
     }
 
-    /// <param name="ours">Sends one round to the newer build.</param>
-    /// <param name="theirs">Sends one round to the earlier build.</param>
+    /// <summary>Counts a round against the earlier build only if it gives a wrong reply that the newer gives.</summary>
+    /// <param name="ours">Sends one round to the newer build; returns null if the round does not count.</param>
+    /// <param name="theirs">Does the same for the earlier build.</param>
     internal static async Task<ComparedCause?> DecideAsync(
-        string name, Func<Task<Verdict>> ours, Func<Task<Verdict>> theirs, Func<bool> hasTime)
+        string name, Func<Task<ReproResult?>> ours, Func<Task<ReproResult?>> theirs, Func<bool> hasTime)
     {
-        var (candidate, earlier) = (default(Tally), default(Tally));
-        while (candidate.Runs < Statistics.MaxRepeats && hasTime())
+        var (rounds, own, earlier) = (0, new List<string?>(), new List<string?>());
+        ComparedCause? result = null;
+        while (rounds++ < Statistics.MaxRepeats && hasTime())
         {
-            var round = await Task.WhenAll(ours(), theirs());
-            if (round.Contains(Verdict.Unknown))
+            if (await Task.WhenAll(ours(), theirs()) is not [{ } now, { } old])
                 return null;
-            (candidate, earlier) = (Add(candidate, round[0]), Add(earlier, round[1]));
-            if (earlier.Shown > 0 && candidate.Shown > 0)
-                return new(name, CauseStatus.Shared, candidate, earlier);
-            if (Statistics.Fisher(candidate, earlier) <= Significance)
-                return new(name, CauseStatus.New, candidate, earlier);
+            own.AddRange(now.ShowsBug ? [now.WrongReply] : []);
+            earlier.AddRange(old.ShowsBug ? [old.WrongReply] : []);
+            var shared = new Tally(earlier.Count(own.Contains), rounds);
+            result = ComparedCause.Of(name, new(Severity.Outage, Standard.Request, new(own.Count, rounds), shared));
+
+            // Wrong replies that vary cannot show that the bugs of two builds differ.
+            if (result.Ruling == Ruling.Worse)
+                return earlier.Count > shared.Shown && own.Distinct().Count() > 1 ? null : result;
+            if (result.Ruling == Ruling.Alike && rounds >= Standard.Request.Hits)
+                break;
         }
 
-        return null;
-
-        static Tally Add(Tally sum, Verdict round) =>
-            new(sum.Shown + (round == Verdict.Invalid ? 1 : 0), sum.Runs + 1, Findings: 1);
+        return result is { Base.Shown: > 0 } ? result : null;
     }
 }

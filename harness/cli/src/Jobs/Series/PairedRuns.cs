@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
@@ -12,6 +13,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
 internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause? fix)
 {
+    public const int MaxPairs = 20;
+
     /// <summary>
     /// The number of base build runs after which a failure's triggering condition counts as unreachable, if no run
     /// reached it.
@@ -86,7 +89,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     /// <summary>Whether an undecided cause occurs in every candidate run, or far more often than on the base.</summary>
     public bool SeemsWorse => Open.Any(question => _candidate.TrueForAll(question.Cause.IsShownBy)
-        || DecisionRule.IsFarMoreFrequent(question.Answer.Candidate, question.Answer.Base));
+        || Rule.IsFarMoreFrequent(question.Answer.Candidate, question.Answer.Base));
 
     public bool IsDone => Interruption is not null || (!LacksRepeats
         && (HasReachedRunLimit || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsGivenUp) && !NeedsTestedRun)));
@@ -101,8 +104,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// </summary>
     private int Pairs => _candidate.Count - (repeat == 1 ? 1 : 0);
 
-    private bool HasReachedRunLimit => _base.Count >= Math.Max(repeat, DecisionRule.MaxPairs)
-        && (Pairs >= DecisionRule.MaxPairs || _base.Count >= 2 * DecisionRule.MaxPairs);
+    private bool HasReachedRunLimit => _base.Count >= Math.Max(repeat, MaxPairs)
+        && (Pairs >= MaxPairs || _base.Count >= 2 * MaxPairs);
 
     private bool IsTested => _candidate.Exists(run => run.IsConclusive);
 
@@ -132,6 +135,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             _base.Add(run);
             return;
         }
+
+        foreach (var once in _questions.Where(one => one.Answer.Ruling == Ruling.Once && one.Cause.IsShownBy(run)))
+            once.Answer = once.Answer with { Status = CauseStatus.Undecided };
 
         // Extra runs would keep turning up rare known issues.
         var asked = run.Symptoms.Where(one => !one.IsAccepted
@@ -209,6 +215,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         _ when _candidate.Find(run => run.LastingDoubt is not null) is { } run =>
             (Verdict.Unknown, $"a run of the candidate is unknown: {run.LastingDoubt}"),
         null => (Verdict.Valid, "no violation was found, and no fix is proven"),
+        { Status: CauseStatus.SeenOnce } =>
+            (Verdict.Valid, "the candidate gave a wrong answer once, and neither build has given it since"),
         { Status: CauseStatus.Fixed } when !IsTested =>
             (Verdict.Valid, "fixed, but every run left a check unknown, so CI will exit with 2"),
         { Status: CauseStatus.Fixed } => (Verdict.Valid, "fixed"),
@@ -217,18 +225,21 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private ComparedCause Answer(CauseUnderTest question)
     {
-        var (first, others) = (_candidate[question.FirstRun], _candidate.ToList());
-        others.RemoveAt(question.FirstRun);
-        var answer = Compare(group.Significance);
+        var answer = Compare(question, group.Significance);
         if (answer.Verdict == Verdict.Invalid)
-            answer = Compare(group.Significance / CountTests());
+            answer = Compare(question, group.Significance / CountTests());
         if (answer.Verdict != Verdict.Invalid && MayComeFromSharedProgram(question))
             return answer with { Status = CauseStatus.Undecided };
-        if (answer.Status != CauseStatus.Undecided)
+        if (answer.Status is CauseStatus.Shared || answer.Verdict == Verdict.Invalid)
             return answer;
+
+        // A listed race may differ from run to run, and is not pursued for ever.
         var isFading = IsLate(question) && !KeepsShowing(question);
         if (answer.Base.Shown > 0)
-            return HasReachedRunLimit || isFading ? answer with { Status = CauseStatus.Shared } : answer;
+        {
+            var isDropped = IsListed(question) && (HasReachedRunLimit || isFading);
+            return isDropped ? answer with { Status = CauseStatus.Shared } : answer;
+        }
 
         var isRare = isFading || IsRare(question);
         var otherRuns = group.ListOtherRuns(this);
@@ -243,9 +254,34 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             || (IsListed(question) && (IsOutOfReach(question) || IsStrayEffect(question, [.. otherRuns, .. _base])))
             ? answer with { Status = CauseStatus.Accepted }
             : answer;
+    }
 
-        ComparedCause Compare(double significance) =>
-            DecisionRule.Compare(question.Cause, first, others, _base, significance, IsListed(question));
+    private ComparedCause Compare(CauseUnderTest question, double significance)
+    {
+        var (cause, first, repeats) = (question.Cause, _candidate[question.FirstRun], _candidate.ToList());
+        repeats.RemoveAt(question.FirstRun);
+        var patience = (IsLate(question) ? LateRunsToRecur : RunsToRecur) - 1;
+        var severity = _candidate.Any(cause.IsGraveIn) ? Severity.Grave
+            : question.Seen.IsWrongAnswer ? Severity.WrongAnswer
+            : Severity.Outage;
+        var standard = Standard.Run with { Significance = significance, Patience = patience };
+        return ComparedCause.Of(cause.Name, new(severity, standard, cause.Count(repeats), cause.Count(_base))
+        {
+            First = cause.Count([first]),
+            IsListed = IsListed(question),
+            ExceedsEveryBaseRun = cause.ListFindingCounts(repeats is [] ? [first] : repeats) is [var least, ..]
+                && cause.ListFindingCounts(_base) is [.., var most] && least > most,
+        });
+    }
+
+    /// <summary>Rules on a fix as on a new bug of the base. It is called once, after all runs.</summary>
+    private ComparedCause TestFix(SoughtCause cause)
+    {
+        var (ours, theirs) = (cause.Count(_candidate), cause.Count(_base));
+        var status = ours.Shown > 0 ? CauseStatus.NotFixed
+            : Rule.Decide(new(Severity.Outage, Standard.Run, theirs, ours)) == Ruling.Worse ? CauseStatus.Fixed
+            : CauseStatus.Undecided;
+        return new(cause.Name, status, ours, theirs);
     }
 
     /// <summary>
@@ -259,11 +295,11 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         select string.Concat(shown)).Distinct(StringComparer.Ordinal).Count();
 
     private IEnumerable<ComparedCause> FindFixes() => fix is not null
-        ? [DecisionRule.TestFix(fix, _candidate, _base)]
+        ? [TestFix(fix)]
         : _base.SelectMany(run => run.Symptoms)
             .Where(symptom => repeat > 1 && !symptom.IsAccepted && !symptom.IsConsequence)
             .DistinctBy(symptom => symptom.Identity.Appearance, StringComparer.Ordinal)
-            .Select(one => DecisionRule.TestFix(SoughtCause.Of(one), _candidate, _base) with { Step = one.Step })
+            .Select(one => TestFix(SoughtCause.Of(one)) with { Step = one.Step })
             .Where(cause => cause.Status == CauseStatus.Fixed);
 
     /// <summary>
@@ -284,7 +320,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// the base.
     /// </summary>
     private bool IsKnownAlike(CauseUnderTest question, int findingsOfBase) => IsListed(question)
-        && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
+        && !Rule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
 
     /// <summary>
     /// Checks whether a few one-off findings are side effects of known races that the base build also has. Cached base
@@ -314,10 +350,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private bool IsGivenUp(CauseUnderTest question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
         || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));
 
-    private bool IsRare(CauseUnderTest question) => DecisionRule.IsRare(
-        CountRecurrences(question),
-        _candidate.Count(question.Cause.Counts) - 1,
-        question.Seen.IsAccepted);
+    private bool IsRare(CauseUnderTest question) => Rule.IsRare(
+        new(CountRecurrences(question), _candidate.Count(question.Cause.Counts) - 1), question.Seen.IsAccepted);
 
     private bool IsOutOfReach(CauseUnderTest question) => _base.Count >= RunsToGiveUp && !_base.Exists(question.Cause.Counts);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -67,11 +68,13 @@ internal sealed record RunSample(
         {
             var (isKnown, trigger) = (policy.AcceptsKnown && cause.Known is not null, milestones.FindTrigger(cause));
             var identity = CauseIdentity.Of(cause);
-            var isGrave = CauseSorting.IsNew(cause) && CauseGravity.IsGrave(cause);
+            var severity = CauseSorting.IsNew(cause) ? CauseGravity.Of(cause) : Severity.Outage;
+            var (isGrave, isWrongAnswer) = (severity == Severity.Grave, severity == Severity.WrongAnswer);
             yield return new Symptom(identity.Name, cause.Mechanism, Math.Max(1, cause.Findings), trigger)
             {
                 Step = identity.Step,
                 IsGrave = isGrave,
+                IsWrongAnswer = isWrongAnswer,
                 IsAccepted = isKnown && cause.NotAccepted.IsEmpty,
                 Known = isKnown && cause.NotAccepted.IsEmpty ? cause.Known : null,
             };
@@ -83,6 +86,7 @@ internal sealed record RunSample(
                     IsConsequence = true,
                     IsAccepted = isAccepted,
                     IsGrave = isGrave && !isAccepted,
+                    IsWrongAnswer = isWrongAnswer,
                 };
             }
         }

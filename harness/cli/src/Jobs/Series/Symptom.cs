@@ -25,6 +25,10 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsGrave { get; init; }
 
+    /// <summary>Whether it is, or follows from, an unlisted cause that is only a wrong answer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWrongAnswer { get; init; }
+
     /// <summary>The known issue that explains this symptom, if any. Several issues can share a signature.</summary>
     public string? Known { get; init; }
 

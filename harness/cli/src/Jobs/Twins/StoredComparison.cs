@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.IO.Compression;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
@@ -5,6 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
@@ -29,8 +31,7 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
         catch (StoreException) when (lives is not null)
         {
             // The lives may still prove a failure.
-            var doubts = lives.Doubts.Add($"{TwinReport.FileName} is damaged");
-            return new(path, Stored: null, lives with { Doubts = doubts }, approved);
+            return new(path, Stored: null, lives, approved);
         }
     }
 
@@ -64,13 +65,41 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
     /// <summary>Joins the lives with the stored differences of answers, which cannot be decided again.</summary>
     public TwinReport Decide()
     {
-        var report = Lives is null ? Stored! : Lives with
+        var report = (Lives, Stored) switch
         {
-            Differences = [.. Lives.Differences, .. Stored?.Differences.Where(one => !one.IsOfLife) ?? []],
-            ApprovalFile = Stored?.ApprovalFile,
-            Folder = IsLog(Place) ? Path.GetDirectoryName(Place) : Place,
+            (null, _) => Stored!,
+            _ when IsLog(Place) => Lives with { Folder = Path.GetDirectoryName(Place) },
+            (_, null) => Lives with { Doubts = Lives.Doubts.Add($"{TwinReport.FileName} is missing or damaged") },
+            _ => Join(Lives, Stored),
         };
+        report = report with { Folder = report.Folder ?? Place };
         return (Approved?.ApplyTo(report) ?? report) with { Source = Place };
+    }
+
+    /// <summary>Replaces what a report says about its lives. A log that is cut short takes nothing back.</summary>
+    private static TwinReport Join(TwinReport lives, TwinReport stored)
+    {
+        var isWhole = !lives.Doubts.Contains(LifeLog.Interrupted, StringComparer.Ordinal);
+        var kept = stored.Differences.Where(one =>
+            !one.IsOfLife || (!isWhole && !lives.Differences.Any(again => again.Cause == one.Cause)));
+        var doubts = Renew(stored.Doubts, lives.Doubts);
+        return stored with
+        {
+            Protocols = [.. stored.Protocols.UnionBy(lives.Protocols, one => one.Name, StringComparer.Ordinal)],
+            Differences = [.. lives.Differences, .. kept],
+            Doubts = doubts,
+            HasUnconfirmed = lives.HasUnconfirmed || (stored.HasUnconfirmed && doubts.Length > lives.Doubts.Length),
+            NotCompared = Renew(stored.NotCompared, lives.NotCompared),
+            Notes = Renew(stored.Notes, lives.Notes),
+            ExpiredExamples = lives.ExpiredExamples,
+        };
+
+        ImmutableArray<string> Renew(ImmutableArray<string> old, ImmutableArray<string> now) =>
+        [
+            .. now.Union(
+                old.Where(line => !isWhole || !line.StartsWith(LifeChange.Label(""), StringComparison.Ordinal)),
+                StringComparer.Ordinal),
+        ];
     }
 
     /// <summary>Returns null if the file is no archive.</summary>

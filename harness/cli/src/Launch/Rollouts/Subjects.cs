@@ -66,8 +66,9 @@ internal static class Subjects
         return subject with { Digest = image.Id, Commit = subject.Commit ?? NodeCommit.OfLabels(image.Labels) };
     }
 
-    public static string Announce(Provenance tested) =>
-        PrintableText.Of($"testing {tested.Build}") + (tested.Warning is { } warning ? $"\nWarning: {warning}" : "");
+    public static string Announce(Provenance tested) => PrintableText.Of($"testing {tested.Build}") + string.Concat(
+        NamedBuilds.ListWarnings().Prepend(tested.Warning).OfType<string>()
+            .Select(warning => $"\nWarning: {PrintableText.Of(warning)}"));
 
     /// <summary>The SHA-256 of the binary, or null if it is not there; or the id of the image, which is pulled if missing.</summary>
     /// <param name="engine">The Engine that has the image; null for the one that the environment names.</param>

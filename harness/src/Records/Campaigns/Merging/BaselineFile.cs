@@ -3,6 +3,7 @@ using System.Text.Json;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -24,6 +25,7 @@ internal static class BaselineFile
                 return new Baseline(path, [.. Causes(file, "causes"), .. Causes(file, "baseline", "not-retested")])
                 {
                     Promises = ReadList<PromiseRecord>(file, "promises"),
+                    OpenRuns = [.. OpenRuns.Read(Path.GetDirectoryName(file)!, faults)],
                 };
             }
 
@@ -36,6 +38,7 @@ internal static class BaselineFile
             return new Baseline(path, [.. CampaignCause.Of(result).Select(cause => cause.Record), .. carried])
             {
                 Promises = [.. PromiseRow.ListAll(result).Select(row => new PromiseRecord(row.Promise.Id, row.Status))],
+                OpenRuns = [.. result.Sources.SelectMany(source => OpenRuns.Read(source.Folder, faults))],
             };
         }
         catch (StoreException exception)

@@ -18,7 +18,7 @@ internal static class ShardFile
 {
     private const int CurrentVersion = 1;
 
-    private static readonly JsonSerializerOptions Options = new()
+    internal static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
         RespectNullableAnnotations = true,
@@ -79,12 +79,14 @@ internal static class ShardFile
         return new StoredShard(
             folder, content.Origin, new CampaignResult(campaign, [.. outcomes]).WithComparisons(folder));
 
-        CampaignRun Restore(Run run) =>
-            new(run.Name, run.Driver, PlanFile.Parse(JsonSerializer.SerializeToUtf8Bytes(run.Plan), path, faults), run.Command);
+        CampaignRun Restore(Run run) => run.Restore(path, faults);
     }
 
-    private static Run Store(CampaignRun run, Untested? skipped) =>
-        new(run.Name, run.Driver, run.Command, skipped, JsonSerializer.Deserialize<JsonElement>(PlanFile.Bytes(run.Plan)));
+    internal static Run Store(CampaignRun run, Untested? skipped) => new(
+        run.Name, run.Driver, run.Command, skipped, JsonSerializer.Deserialize<JsonElement>(PlanFile.Bytes(run.Plan)))
+    {
+        IsOpen = run.IsOpen,
+    };
 
     private sealed record Content(
         int Version,
@@ -141,5 +143,15 @@ internal static class ShardFile
         }
     }
 
-    private sealed record Run(string Name, string Driver, string Command, Untested? Skipped, JsonElement Plan);
+    internal sealed record Run(string Name, string Driver, string Command, Untested? Skipped, JsonElement Plan)
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsOpen { get; init; }
+
+        public CampaignRun Restore(string path, ImmutableArray<Fault> faults) =>
+            new(Name, Driver, PlanFile.Parse(JsonSerializer.SerializeToUtf8Bytes(Plan), path, faults), Command)
+            {
+                IsOpen = IsOpen,
+            };
+    }
 }

@@ -1,28 +1,34 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
-/// <summary>The rule by which a nightly with <c>--last-good</c> tells a regression from an old bug.</summary>
+/// <summary>Hands the new causes of a nightly with <c>--last-good</c> to the rule.</summary>
 internal static class CauseSorting
 {
     /// <param name="sightings">The cause, as each of the night's runs that showed it reports it.</param>
     /// <param name="trials">What its request file, or repeats of its plan, gave on both builds.</param>
-    public static CauseClass Sort(IReadOnlyList<Cause> sightings, IReadOnlyList<ComparedCause> trials)
+    public static (Ruling Ruling, Severity Severity) Sort(
+        IReadOnlyList<Cause> sightings, IReadOnlyList<ComparedCause> trials)
     {
-        if (sightings.Any(CauseGravity.IsGrave) || trials.Any(trial => trial.IsGrave))
-            return CauseClass.Grave;
-        if (trials.Any(trial => trial.Verdict == Verdict.Invalid))
-            return CauseClass.Regression;
-        if (trials.Any(trial => trial.Base.Shown > 0))
-            return CauseClass.OldBug;
-        var isAbsent = trials.Any(trial => trial is { Candidate.Runs: > 0, Base.Runs: > 0 })
-            && trials.All(trial => trial.Candidate.Shown == 0);
-        return isAbsent && sightings is [var only] && CauseGravity.IsWrongAnswer(only)
-            ? CauseClass.SeenOnce
-            : CauseClass.Undecided;
+        var severity = trials.Any(trial => trial.IsGrave) ? Severity.Grave : sightings.Min(CauseGravity.Of);
+
+        // Each shard has spent its share of the significance level, so the sum of their trials proves nothing more.
+        var sum = new TriedFinding(
+            severity, Standard.Run with { Significance = 0 }, Sum(one => one.Candidate), Sum(one => one.Base))
+        {
+            First = new(sightings.Count, sightings.Count),
+        };
+
+        // The counts do not show everything that a shard has held against the candidate, such as more damage.
+        var objections = trials.Where(trial => trial.Ruling == Ruling.Worse || trial.Base.Shown > 0)
+            .Select(trial => trial.Ruling);
+        return (objections.Append(Rule.Decide(sum)).Max(), severity);
+
+        Tally Sum(Func<ComparedCause, Tally> side) =>
+            trials.Aggregate(default(Tally), (all, trial) => all.Add(side(trial)));
     }
 
     /// <summary>Whether a cause is sorted. A listed one is not new, and a fixed bug must never come back.</summary>

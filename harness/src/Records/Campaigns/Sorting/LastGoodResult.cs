@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
@@ -19,6 +20,9 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
 {
     private const string FileName = "last-good.json";
 
+    private static readonly JsonSerializerOptions Json =
+        new(CampaignVerdictFile.Options) { RespectNullableAnnotations = true };
+
     /// <summary>The causes that only the repeats showed, and that fail. Each has its run.</summary>
     public ImmutableArray<Retrial> LaterFailures { get; init; } = [];
 
@@ -32,10 +36,9 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
         var path = Path.Combine(folder, FileName);
         try
         {
-            return !File.Exists(path) ? null
-                : JsonSerializer.Deserialize<LastGoodResult>(File.ReadAllBytes(path), CampaignVerdictFile.Options)
-                    is { } stored ? stored with { Folder = folder }
-                : throw new JsonException();
+            return File.Exists(path)
+                ? StoredJson.Parse<LastGoodResult>(File.ReadAllBytes(path), Json) with { Folder = folder }
+                : null;
         }
         catch (JsonException failure)
         {
@@ -68,7 +71,8 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
         from same in CauseSorting.ListNew(runs)
         let trials = Trials.RemoveAll(trial => trial.Cause != same.Key)
         let found = CauseSorting.Sort([.. same.Select(one => one.Cause)], [.. trials.Select(trial => trial.Result)])
-        select (same.Key, new SortedCause(found, Build, trials))).ToDictionary(StringComparer.Ordinal);
+        select (same.Key, new SortedCause(found.Ruling, found.Severity, Build, trials)))
+        .ToDictionary(StringComparer.Ordinal);
 
     public StageReport Describe(CampaignResult result)
     {
@@ -80,7 +84,7 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
         [
             .. LaterFailures.Select(one => new StageCheck(
                 one.Cause, Verdict.Invalid, $"a repeat showed {one.Cause}, in {one.Result.Run}")),
-            .. result.Final.Where(run => run.Sorted == Verdict.Valid).Select(FindDoubt).OfType<StageCheck>(),
+            .. ListDoubts(result),
         ];
         return new("new causes", [.. causes, .. others])
         {
@@ -98,11 +102,22 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
 
     public IStageResult CopyFiles(string folder) => this with { Folder = folder };
 
-    /// <summary>Returns what leaves a run unknown although its causes pass, such as an unknown format.</summary>
-    private static StageCheck? FindDoubt(CampaignOutcome run) =>
-        run.Policy.Decide(run.Judgement, ComparisonResult.NoWorse)
-            is { Verdict: Verdict.Unknown, Reason: not OutcomeReason.NotTested } rest
-            ? new(run.Run.Id, Verdict.Unknown, ShortText.Of(
-                $"{run.Run.Id}: {UnknownReason.FindAll(rest).FirstOrDefault()?.Text ?? "a check had no result"}"))
-            : null;
+    /// <summary>
+    /// Lists what leaves runs unknown although their causes pass. As with listed bugs, the checks that those causes
+    /// have prevented count if most runs are cut short.
+    /// </summary>
+    public static IEnumerable<StageCheck> ListDoubts(CampaignResult result)
+    {
+        var cutShort = result.Final.Count(run => run.Outcome.IsCutShort || (run.Sorted == Verdict.Valid
+            && run.Policy.Decide(run.Judgement, ComparisonResult.NoWorseButUntested).Verdict == Verdict.Unknown));
+        var comparison =
+            cutShort * 2 > result.Final.Length ? ComparisonResult.NoWorseButUntested : ComparisonResult.NoWorse;
+        return
+            from run in result.Final
+            where run.Sorted == Verdict.Valid
+            let rest = run.Policy.Decide(run.Judgement, comparison)
+            where rest is { Verdict: Verdict.Unknown, Reason: not OutcomeReason.NotTested }
+            select new StageCheck(run.Run.Id, Verdict.Unknown, ShortText.Of(
+                $"{run.Run.Id}: {UnknownReason.FindAll(rest).FirstOrDefault()?.Text ?? "a check had no result"}"));
+    }
 }

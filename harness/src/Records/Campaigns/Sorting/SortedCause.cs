@@ -1,18 +1,22 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
 /// <summary>A new cause's class, with the words in which reports give it.</summary>
 /// <param name="LastGood">What reports call the last good build.</param>
-internal sealed record SortedCause(CauseClass Class, string LastGood, ImmutableArray<Retrial> Trials)
+internal sealed record SortedCause(Ruling Ruling, Severity Severity, string LastGood, ImmutableArray<Retrial> Trials)
 {
     /// <summary>The best verdict that the campaign can have with this cause.</summary>
-    public Verdict Verdict => Class switch
+    public Verdict Verdict => ExitTable.Decide(Ruling, Severity, Reference.LastGood);
+
+    public CauseClass Class => (Verdict, Ruling) switch
     {
-        CauseClass.Grave or CauseClass.Regression => Verdict.Invalid,
-        CauseClass.Undecided => Verdict.Unknown,
-        _ => Verdict.Valid,
+        (Verdict.Invalid, _) => Severity == Severity.Grave ? CauseClass.Grave : CauseClass.Regression,
+        (Verdict.Unknown, _) => CauseClass.Undecided,
+        (_, Ruling.Once) => CauseClass.SeenOnce,
+        _ => CauseClass.OldBug,
     };
 
     public bool IsRegression => Trials.Any(trial => trial.Result.Verdict == Verdict.Invalid);
@@ -31,9 +35,9 @@ internal sealed record SortedCause(CauseClass Class, string LastGood, ImmutableA
     public IEnumerable<string> Notes => (Class, Trials) switch
     {
         (CauseClass.Grave, _) when Trials.Any(trial => trial.Result.IsGrave) =>
-            ["In a repeat it exposed data or lost a write, so it fails until it is fixed or listed."],
+            ["In a repeat it exposed or lost data, so it fails until it is fixed or listed."],
         (CauseClass.Grave, _) =>
-            ["Exposed data, lost writes and unexplained final reads fail until they are fixed or listed."],
+            ["Exposed, lost or unreadable data and unexplained final reads fail until they are fixed or listed."],
         (_, []) => [$"It was not tried on {LastGood}."],
         _ => Trials.Select(trial => trial.Describe(LastGood)).Distinct(StringComparer.Ordinal),
     };

@@ -95,7 +95,7 @@ internal sealed class CauseSortingTests : IDisposable
     {
         var cause = Read("emptied-set").Causes.Single(one => CauseSorting.Name(one) == Del);
 
-        return CauseSorting.Sort([cause with { HasWrongFinalRead = isFinal }], [OnNeither]);
+        return Sort([cause with { HasWrongFinalRead = isFinal }], [OnNeither]);
     }
 
     [Test]
@@ -106,7 +106,7 @@ internal sealed class CauseSortingTests : IDisposable
         var result = Merge();
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(CampaignConclusion.Of(result, "."), Does.Contain("In a repeat it exposed data or lost a write"));
+        Assert.That(CampaignConclusion.Of(result, "."), Does.Contain("In a repeat it exposed or lost data"));
     }
 
     [Test]
@@ -147,17 +147,20 @@ internal sealed class CauseSortingTests : IDisposable
     [TestCase("nonce-reused", null)]
     [TestCase("write-lost", null)]
     [TestCase("object-lost", null)]
+    [TestCase("write-twice", null)]
+    [TestCase("key-unknown", null)]
+    [TestCase("retired-key-needed", null)]
     [TestCase("not-linearizable", "XADD on a stream: nothing is stored")]
     [TestCase("future-value", "an acknowledged increment is missing from a counter")]
     public void Exposed_data_and_lost_writes_fail_whatever_the_earlier_build_does(string mechanism, string? step)
     {
         var cause = new Cause(mechanism, "", new Finding(mechanism, "") { Diagnosis = step }, 1);
-        var behind = new Cause("write-twice", "", new Finding("duplicated", ""), 2) { Consequences = [mechanism] };
+        var behind = new Cause("stale-read", "", new Finding("stale-read", ""), 2) { Consequences = [mechanism] };
 
-        Assert.That(CauseSorting.Sort([cause], [OnBoth]), Is.EqualTo(CauseClass.Grave));
-        Assert.That(CauseSorting.Sort([cause], [OnNeither]), Is.EqualTo(CauseClass.Grave));
+        Assert.That(Sort([cause], [OnBoth]), Is.EqualTo(CauseClass.Grave));
+        Assert.That(Sort([cause], [OnNeither]), Is.EqualTo(CauseClass.Grave));
         Assert.That(
-            CauseSorting.Sort([behind], [OnBoth]), Is.EqualTo(step is null ? CauseClass.Grave : CauseClass.OldBug));
+            Sort([behind], [OnBoth]), Is.EqualTo(step is null ? CauseClass.Grave : CauseClass.OldBug));
     }
 
     [TestCase("stale-read", 0, 2, 2, CauseClass.SeenOnce)]
@@ -170,10 +173,58 @@ internal sealed class CauseSortingTests : IDisposable
     [TestCase("a-checker-of-the-user", 0, 6, 6, CauseClass.Undecided)]
     public void Only_a_wrong_answer_that_both_builds_had_a_chance_to_give_is_seen_once(
         string mechanism, int shown, int runs, int earlierRuns, CauseClass expected) => Assert.That(
-        CauseSorting.Sort(
+        Sort(
             [new Cause(mechanism, "", new Finding(mechanism, ""), 1)],
             [Compare(CauseStatus.Undecided, (shown, runs), (0, earlierRuns))]),
         Is.EqualTo(expected));
+
+    [Test]
+    public void One_sighting_on_the_earlier_build_does_not_outrank_an_undecided_comparison() => Assert.That(
+        Sort([new Cause(Stale, "", new Finding(Stale, ""), 1)], [Compare(CauseStatus.Undecided, (6, 6), (1, 6))]),
+        Is.EqualTo(CauseClass.Undecided));
+
+    [Test]
+    public void No_mechanism_that_loses_or_exposes_data_passes_beside_an_old_bug()
+    {
+        var old = Read("nan-score").Causes.Single(one => CauseSorting.Name(one) == Nan);
+
+        var classes =
+            from mechanism in MechanismCatalogue.ByName.Values
+            where mechanism.Harm is Harm.LosesData or Harm.ExposesData
+            let name = mechanism.Name
+            from cause in new[] { old with { Consequences = [name] }, old with { Mechanism = name } }
+            from trial in new[] { OnBoth, OnNeither, OnNew }
+            select Sort([cause], [trial]);
+
+        Assert.That(classes, Is.Not.Empty.And.All.EqualTo(CauseClass.Grave));
+    }
+
+    [TestCase(CauseStatus.New, 1)]
+    [TestCase(CauseStatus.Undecided, 1)]
+    [TestCase(CauseStatus.Shared, 0)]
+    public void The_next_night_must_repeat_what_did_not_pass(CauseStatus status, int open)
+    {
+        var earlier = status switch { CauseStatus.New => 0, CauseStatus.Shared => 6, _ => 1 };
+        var folder = Store("1/1", ["nan-score"], (Nan, Compare(status, (6, 6), (earlier, 6))));
+        OpenRuns.Write(Merge(), folder.Root);
+        var baseline = BaselineFile.Read(folder.Root, PlanSample.Faults);
+        var other = CampaignSample.Outcome(CampaignSample.Run("other"), Verdict.Valid);
+        var campaign = new Campaign("nightly", IsComplete: false, [.. baseline.OpenRuns, other.Run]);
+
+        var skipped = new CampaignResult(campaign, [other]) { Baseline = baseline };
+        var repeated = new CampaignResult(
+            campaign, [other, .. baseline.OpenRuns.Select(run => CampaignSample.Outcome(run, Verdict.Valid))]);
+
+        Assert.That(OpenRuns.List(skipped), Has.Length.EqualTo(open));
+        Assert.That(skipped.Verdict, Is.EqualTo(open == 0 ? Verdict.Valid : Verdict.Unknown));
+        Assert.That((repeated.Verdict, OpenRuns.List(repeated).Length), Is.EqualTo((Verdict.Valid, 0)));
+    }
+
+    private static CauseClass Sort(Cause[] sightings, ComparedCause[] trials)
+    {
+        var (ruling, severity) = CauseSorting.Sort(sightings, trials);
+        return new SortedCause(ruling, severity, "", []).Class;
+    }
 
     private static ComparedCause Compare(
         CauseStatus status, (int Shown, int Runs) ours, (int Shown, int Runs) theirs) =>

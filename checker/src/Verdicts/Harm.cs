@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>The severity category of a bug, worst first.</summary>
 internal enum Harm

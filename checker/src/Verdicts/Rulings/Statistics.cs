@@ -1,6 +1,4 @@
-using Elastickv.Jepsen.Harness.Records.Comparisons;
-
-namespace Elastickv.Jepsen.Cli.Jobs.Series;
+namespace Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 /// <summary>Significance tests and confidence bounds for counts of independent runs.</summary>
 internal static class Statistics

@@ -1,0 +1,33 @@
+namespace Elastickv.Jepsen.Checker.Verdicts.Rulings;
+
+/// <summary>Gives a ruling its verdict, and so its exit code. docs/verdicts.md prints the table.</summary>
+internal static class ExitTable
+{
+    /// <param name="isListed">Whether an accepted open bug covers the finding.</param>
+    /// <param name="isExcused">
+    /// Whether an approval, a fix, a safer or new behaviour, or <c>--accept-rare</c> speaks for this very finding.
+    /// </param>
+    public static Verdict Decide(
+        Ruling ruling, Severity severity, Reference reference, bool isListed = false, bool isExcused = false) =>
+        (ruling, severity, reference) switch
+        {
+            (Ruling.Absent, _, _) => Verdict.Valid,
+            _ when isExcused && MayBeExcused(severity) => Verdict.Valid,
+            (Ruling.Worse, _, _) => Verdict.Invalid,
+            (Ruling.Alike or Ruling.Once, _, _) when isListed => Verdict.Valid,
+            (_, Severity.Grave, Reference.LastGood) => Verdict.Invalid,
+            (Ruling.Undecided, _, _) => Verdict.Unknown,
+            (_, _, Reference.None) => Verdict.Invalid,
+            (Ruling.Once, Severity.Grave or Severity.Outage, _) => Verdict.Unknown,
+            _ => Verdict.Valid,
+        };
+
+    public static bool MayBeExcused(Severity severity) => severity >= Severity.WrongAnswer;
+
+    public static Severity Classify(Harm harm) => harm switch
+    {
+        Harm.LosesData or Harm.ExposesData => Severity.Grave,
+        Harm.WrongAnswer or Harm.Minor => Severity.WrongAnswer,
+        _ => Severity.Outage,
+    };
+}
