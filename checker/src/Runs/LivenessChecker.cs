@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs.Requests;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
@@ -70,7 +71,8 @@ internal sealed class LivenessChecker(TimeSpan limit) : IChecker
             .Select(service => lostQuorum || lost.Contains(service.Node) ? NotRestored(service, lost)
                 : excused.Contains(service.Node) || (viaLeader && excused.Count > 0)
                     ? NotTried(service, $"A known issue kept {service.Node} from acknowledging writes in time.")
-                    : Explain(service, healed, deadline, AfterRedial(service), few ?? FindStillDown(run, service.Node)))
+                    : Explain(
+                        run, service, healed, deadline, AfterRedial(service), few ?? FindStillDown(run, service.Node)))
             .ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("nodes", nodes.Length)
@@ -86,7 +88,7 @@ internal sealed class LivenessChecker(TimeSpan limit) : IChecker
     private static RunEvent? FindStillDown(RunRecord run, string node) => run.Timeline.LastOrDefault(entry =>
         entry is { Kind: RunEventKind.Note, Name: RunNote.StillDown } && entry.Nodes.Contains(node));
 
-    private Finding Explain(Service service, long healed, long deadline, long afterRedial, RunEvent? few)
+    private Finding Explain(RunRecord run, Service service, long healed, long deadline, long afterRedial, RunEvent? few)
     {
         var seconds = limit.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
         if (service.Tries == 0)
@@ -103,9 +105,10 @@ internal sealed class LivenessChecker(TimeSpan limit) : IChecker
                 $"Write attempts through {service.Node} ended while the nodes may still have been waiting to "
                     + "reconnect after a long outage. Shorten the last fault, or wait longer after it.");
         var when = service.Served ? $"the first success came after {(service.FirstAcknowledged - healed) / 1e9:0.0} s" : "none succeeded";
-        return NotLive(service,
+        var outage = NotLive(service,
             $"{service.Node} acknowledged no write within {seconds} s after all faults were healed ({service.Tries} "
                 + $"attempts; {when}).");
+        return Starvation.Discount(outage, run, healed, deadline);
     }
 
     /// <summary>

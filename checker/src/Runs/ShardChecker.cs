@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Runs.Requests;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
@@ -35,7 +36,9 @@ internal sealed class ShardChecker : IChecker
             .. from happened in run.Timeline
             let outage = happened.Data as GroupsUnavailable
             where outage is not null
-            select CheckRedial(run, happened) ?? Explain(outage) with { Time = happened.Time },
+            let began = happened.Time - (long)(outage.Seconds * 1e9)
+            select CheckRedial(run, happened)
+                ?? Starvation.Discount(Explain(outage), run, began, happened.Time) with { Time = happened.Time },
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("probes", probes.Count);
         var verdict = findings.IsEmpty ? Verdict.Valid

@@ -131,6 +131,17 @@ internal sealed class LivenessCheckerTests
     public void An_untried_node_stays_inconclusive_next_to_a_violation() => Assert.That(
         Check(Run().UnknownWrite(1, 120, 1200, node: "n1")).Findings.Select(finding => (finding.Node, finding.IsDoubt)), Is.EqualTo([("n1", false), ("n2", true)]));
 
+    [TestCase(1.2, 0.1, Verdict.Unknown)]
+    [TestCase(1.0, 0.1, Verdict.Invalid)]
+    [TestCase(1.2, 0.9, Verdict.Invalid)]
+    public void An_outage_proves_nothing_if_others_overloaded_the_machine(double seconds, double own, Verdict verdict)
+    {
+        var run = Run().Write(1, 110, 120, node: "n1").UnknownWrite(2, 120, 1200, node: "n2").ToRun();
+        run = run with { Load = [new(0, (long)(seconds * 1e9), Cpu: 0.99, Disk: 0, own)] };
+
+        Assert.That(new LivenessChecker(Limit).Check(run, CancellationToken.None).Verdict, Is.EqualTo(verdict));
+    }
+
     private static HistoryBuilder Run() => new HistoryBuilder().Nodes("n1", "n2").At(100, RunEventKind.Healed);
 
     private static CheckResult Check(HistoryBuilder builder) => new LivenessChecker(Limit).Check(builder.ToRun(), CancellationToken.None);

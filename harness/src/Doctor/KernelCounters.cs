@@ -2,13 +2,18 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>Reads the free memory and threads from <c>/proc</c> and from control groups of either version.</summary>
+/// <summary>Reads the load, free memory and threads from <c>/proc</c> and control groups of either version.</summary>
 /// <remarks>A number that cannot be read limits nothing.</remarks>
 /// <param name="root">The prefix of all paths; empty but in tests.</param>
 internal sealed class KernelCounters(string root)
 {
     private readonly string[] _memoryGroups = ListGroups(root, "memory", "memory.stat");
     private readonly string[] _pidGroups = ListGroups(root, "pids", "pids.max");
+
+    /// <summary>The control group with the lowest CPU quota, and that quota in cores.</summary>
+    private readonly (string Folder, double? Cores) _quota = ListGroups(root, "cpu", "cpu.stat")
+        .Select(group => (group, Cores: ReadQuota(group))).Where(one => one.Cores > 0)
+        .OrderBy(one => one.Cores).FirstOrDefault();
 
     public static KernelCounters Local { get; } = new("");
 
@@ -19,6 +24,21 @@ internal sealed class KernelCounters(string root)
         var free = _memoryGroups.Select(ReadFreeMemory).Append(Find(info, "MemAvailable:") << 10).Min();
         return (free + ((Find(info, "SwapFree:") ?? 0) << 10)) ?? long.MaxValue;
     }
+
+    /// <summary>Counts the host's threads, but the caller, that run or wait for a processor or a disk.</summary>
+    public (double Tasks, int Processors) CountActiveTasks()
+    {
+        var lines = ReadText($"{root}/proc/stat").Split('\n').Where(line => line is ['c' or 'p', ..]).ToList();
+        var text = string.Join('\n', lines);
+        return (
+            Math.Max(0, (Find(text, "procs_running") ?? 0) + (Find(text, "procs_blocked") ?? 0) - 1),
+            lines.Count(line => line is ['c', 'p', 'u', not ' ', ..]));
+    }
+
+    /// <summary>Returns the CPU quota, and in how many periods it was used up; null without a quota.</summary>
+    public (double Cores, long ThrottledPeriods)? ReadCpuQuota() => _quota is (var folder, { } cores)
+        ? (cores, Find(ReadText($"{folder}/cpu.stat"), "nr_throttled") ?? 0)
+        : null;
 
     public long CountOutOfMemoryKills() => _memoryGroups.Take(1)
         .SelectMany(group => (string[])[$"{group}/memory.events", $"{group}/memory.oom_control"])
@@ -56,12 +76,16 @@ internal sealed class KernelCounters(string root)
             - (Find(use, "total_shmem") ?? Find(use, "shmem") ?? 0);
     }
 
+    private static double? ReadQuota(string group) => ReadText($"{group}/cpu.max").Split(' ') is [var time, var period]
+        ? (double?)Parse(time) / Parse(period)
+        : (double?)ReadNumber($"{group}/cpu.cfs_quota_us") / ReadNumber($"{group}/cpu.cfs_period_us");
+
     /// <summary>Lists the folder of this process's control group, and then those of its ancestors.</summary>
     private static string[] ListGroups(string root, string controller, string file) =>
     [
         .. from line in ReadText($"{root}/proc/self/cgroup").Split('\n')
            let fields = line.Split(':', 3)
-           where fields.Length == 3 && (fields[1].Length == 0 || fields[1] == controller)
+           where fields.Length == 3 && (fields[1].Length == 0 || fields[1].Split(',').Contains(controller))
            let names = fields[2].Split('/', StringSplitOptions.RemoveEmptyEntries)
            from depth in Enumerable.Range(0, names.Length + 1).Reverse()
            let folder = Path.Join([$"{root}/sys/fs/cgroup", fields[1], .. names[..depth]])

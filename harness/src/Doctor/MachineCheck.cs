@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>Decides before nodes start whether this machine can hold them, and how many clusters at once.</summary>
+/// <summary>Decides before nodes start whether this machine can hold them.</summary>
 internal sealed class MachineCheck(IReadOnlyList<MachineResource> resources)
 {
     public const int UsualNodes = 3;
@@ -19,18 +19,5 @@ internal sealed class MachineCheck(IReadOnlyList<MachineResource> resources)
             if (resource.Examine(nodes) is { Grade: Grade.Missing } found)
                 throw new ClusterException($"{resource.Problem} ({found.Finding}): {found.Remedy}.");
         }
-    }
-
-    /// <summary>Returns how many of the wanted jobs fit side by side, which is at least one.</summary>
-    /// <param name="nodes">The nodes of one job.</param>
-    /// <param name="print">Receives the reason if there are fewer.</param>
-    public int FitJobs(int wanted, int nodes, Action<string> print)
-    {
-        var (scarcest, jobs) = resources.Where(one => !one.IsPerProcess)
-            .Select(one => (Resource: one, Jobs: (int)Math.Clamp(one.ReadFree() / (one.Usual * nodes), 1, wanted)))
-            .MinBy(fit => fit.Jobs);
-        if (jobs < wanted)
-            print($"Running {jobs} at a time instead of {wanted} ({scarcest.Name}). For more, {scarcest.Remedy}.");
-        return jobs;
     }
 }

@@ -18,6 +18,12 @@ internal sealed record MachineResource(string Name, string Problem, string Remed
     /// <summary>What a node usually takes, with the suite's work for it.</summary>
     public long Usual { get; init; }
 
+    /// <summary>What a node takes that has no workload, as in a life; null for <see cref="Usual"/>.</summary>
+    public long? Unloaded { get; init; }
+
+    /// <summary>Whether each Raft group of a node takes the usual amount.</summary>
+    public bool IsPerGroup { get; init; }
+
     /// <summary>The amount below which work stops even without an error; 0 for none.</summary>
     public long Exhausted { get; init; }
 
@@ -27,6 +33,10 @@ internal sealed record MachineResource(string Name, string Problem, string Remed
     public ImmutableArray<string> Symptoms { get; init; } = [];
 
     public string Shortage => $"{Problem}: {Remedy}.";
+
+    /// <summary>Returns what one node takes.</summary>
+    public long FindShare(int groups, bool isLoaded) =>
+        (isLoaded ? Usual : Unloaded ?? Usual) * (IsPerGroup ? groups : 1);
 
     public bool IsExhausted() => Exhausted > 0 && ReadFree() < Exhausted;
 

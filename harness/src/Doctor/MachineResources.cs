@@ -6,8 +6,8 @@ namespace Elastickv.Jepsen.Harness.Doctor;
 
 /// <summary>The table of what clusters need from this machine.</summary>
 /// <remarks>
-/// <see cref="MachineCheck"/> reads it before nodes start, <see cref="ShortageWatch"/> while they run, and
-/// <see cref="MachineExamination"/> for <c>doctor</c>.
+/// <see cref="MachineCheck"/> and the queue of work read it before nodes start, <see cref="ShortageWatch"/> while they
+/// run, and <see cref="MachineExamination"/> for <c>doctor</c>.
 /// </remarks>
 internal static class MachineResources
 {
@@ -63,6 +63,7 @@ internal static class MachineResources
     {
         Minimum = 10 * Megabyte,
         Usual = 200 * Megabyte,
+        Unloaded = 64 * Megabyte,
         Scarce = Gigabyte,
         Symptoms = NoMemory,
     };
@@ -96,6 +97,7 @@ internal static class MachineResources
         {
             Minimum = Megabyte / 4,
             Usual = 2 * Segment,
+            IsPerGroup = true,
             Exhausted = Megabyte / 2,
 
             // The allocation of a segment fails before the disk is full.

@@ -17,23 +17,6 @@ internal sealed class MachineCheckTests
     public Grade The_file_size_must_allow_one_segment_for_any_number_of_nodes(long limit) =>
         (MachineResources.FileSize with { ReadFree = () => limit }).Examine(5).Grade;
 
-    [TestCase(100, 1)]
-    [TestCase(800, 2)]
-    [TestCase(9000, 4)]
-    public void The_scarcest_resource_decides_the_number_of_jobs(long megabytes, int jobs)
-    {
-        var notes = new List<string>();
-        var check = new MachineCheck(
-        [
-            MachineResources.Threads with { ReadFree = () => long.MaxValue },
-            MachineResources.FileSize with { ReadFree = () => 64_000_000 },
-            MachineResources.TemporaryDisk with { ReadFree = () => megabytes << 20 },
-        ]);
-
-        Assert.That(check.FitJobs(4, nodes: 3, notes.Add), Is.EqualTo(jobs));
-        Assert.That(notes, jobs < 4 ? Has.One.Contains("TMPDIR") : Is.Empty);
-    }
-
     [Test]
     public void A_missing_or_unwritable_temporary_folder_is_passed_over()
     {

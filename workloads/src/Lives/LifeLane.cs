@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
-/// <summary>A parallel worker that runs lives on the baseline and candidate builds.</summary>
+/// <summary>Runs lives on the baseline and candidate builds, one at a time.</summary>
 /// <param name="baseline">Null if there is no base.</param>
 /// <param name="stored">Digests of the base's earlier outcomes, which spare it the lives that match.</param>
 internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, IStoredOutcomes? stored = null)
@@ -12,27 +13,36 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     /// <summary>The names of the steps that the base lacks. The lanes of a comparison share them.</summary>
     public ConcurrentDictionary<string, bool> BaseLacks { get; set; } = new(StringComparer.Ordinal);
 
+    /// <summary>Tells whether the machine has kept up during a trial; null if nothing does.</summary>
+    public WorkQueue? Queue { get; set; }
+
+    public int RunningNodes => (baseline?.RunningNodes ?? 0) + candidate.RunningNodes;
+
     public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, CancellationToken stop)
     {
         // After a step that the base lacks, only the invariants can be checked.
-        var running = candidate.RunAsync(life, kind, stop);
+        var (began, running) = (Queue?.Time.GetTimestamp() ?? 0, candidate.RunAsync(life, kind, stop));
         if (baseline is null || life.Parent?.ListPrefixes().Exists(one => BaseLacks.ContainsKey(one.Step.Name)) == true)
-            return new(life, null, await running, kind);
+            return MarkStarved(new(life, null, await running, kind), began);
         if (kind == TrialKind.First
             && stored?.Has($"{life}") == true && await running is var same && stored.Matches($"{life}", $"{same}"))
             return new(life, same, same);
         var both = await Task.WhenAll(baseline.RunAsync(life, kind, stop), running);
         if (both[0].IsUnsupported && !both[1].IsUnsupported && life.Parent is not { IsStopped: true, IsDamaged: true })
             BaseLacks[life.Step.Name] = true;
+        var trial = MarkStarved(new(life, both[0], both[1], kind), began);
 
         // A time-out on a busy machine must not excuse a later candidate that always hangs.
-        if (kind != TrialKind.Rested && !both[0][LifeOutcome.Violations].Contains(LifeViolations.NotServing))
+        if (kind != TrialKind.Rested && !both[0].IsStarved
+            && !both[0][LifeOutcome.Violations].Contains(LifeViolations.NotServing))
             stored?.Add($"{life}", $"{both[0]}");
-        return new(life, both[0], both[1], kind);
+        return trial;
     }
 
     /// <summary>Runs the steps of a life that follow step <c>after</c>.</summary>
-    public async Task<List<LifeTrial>> RunStepsAsync(Life whole, int after, CancellationToken stop)
+    /// <param name="ran">Receives the trials so far, after each step.</param>
+    public async Task<List<LifeTrial>> RunStepsAsync(
+        Life whole, int after, CancellationToken stop, Action<List<LifeTrial>>? ran = null)
     {
         var trials = new List<LifeTrial>();
         foreach (var life in whole.ListPrefixes(after).Where(life => !life.IsStopped))
@@ -41,6 +51,7 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
             if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
                 continue;
             trials.Add(await RunAsync(life, TrialKind.First, stop));
+            ran?.Invoke(trials);
             if (trials[^1].Candidate.IsUnsupported)
                 break;
         }
@@ -55,5 +66,17 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     {
         await using (candidate)
             await (baseline?.DisposeAsync() ?? ValueTask.CompletedTask);
+    }
+
+    /// <summary>
+    /// Marks what a machine that was behind can explain: a time-out, or in a window another order of the replies.
+    /// </summary>
+    private LifeTrial MarkStarved(LifeTrial trial, long began)
+    {
+        if (Queue?.WasBehindSince(began) != true)
+            return trial;
+        foreach (var side in new[] { trial.Base, trial.Candidate }.OfType<LifeOutcome>())
+            side.IsStarved = side.IsSilent || (trial.Life.HasVoters && trial.Differs);
+        return trial;
     }
 }

@@ -20,6 +20,8 @@ internal sealed class LifeOutcome
     /// <summary>Says what did not happen in a step that has missed its aim. Such a step is not compared.</summary>
     public const string Missed = "missed";
 
+    public const string NoAnswer = "no answer";
+
     private readonly Dictionary<string, SortedSet<string>> _facts = new(StringComparer.Ordinal);
 
     /// <summary>The fields in the order in which differences are reported.</summary>
@@ -45,6 +47,10 @@ internal sealed class LifeOutcome
 
     /// <summary>Whether the trial did not test its step. What disks and wrong replies prove still counts.</summary>
     public bool IsVoid => IsStarved || IsStruckByRace || this[Missed].Count > 0;
+
+    /// <summary>Whether the step has waited in vain for a state, a write or an answer.</summary>
+    public bool IsSilent => this[Stuck].Count + this[Missed].Count + this[Writes].Count > 0
+        || _facts.Values.Any(facts => facts.Any(fact => fact.EndsWith(NoAnswer, StringComparison.Ordinal)));
 
     public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
 

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives.Review;
 
@@ -8,25 +10,36 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>Runs the replays that <see cref="LifeFindings"/> needs for a ruling, and shrinks what is broken.</summary>
 /// <remarks>
 /// One life confirms a change in full. Its further items then need one replay each, and approved items none, so that a
-/// change that shows in hundreds of lives costs little more than one that shows once.
+/// change that shows in hundreds of lives costs little more than one that shows once. Different changes are confirmed
+/// side by side, the worst harm first.
 /// </remarks>
 /// <param name="record">Receives every trial, and must pass it on to the findings.</param>
 internal sealed class LifeReplays(
-    LifeFindings findings, LifeReport report, Action<LifeTrial> record, Action<string> progress)
+    LifeFindings findings, LifeReport report, LifeLanes lanes, Action<LifeTrial> record, Action<string> progress)
 {
     private const int MaxBroken = 5, MaxPictures = 5;
 
     /// <summary>The replays of one life that may miss their aim or lack a base, and so decide no difference.</summary>
     private const int MaxFutileReplays = 8;
 
-    private readonly HashSet<string> _triedFixes = new(StringComparer.Ordinal);
-    private readonly AsyncLock _confirming = new();
+    /// <summary>The repeats of a step that the machine has starved, after which it stays untested.</summary>
+    private const int MaxStarvedRepeats = 3;
+
+    private readonly ConcurrentDictionary<string, Lazy<Task>> _fixTests = new(StringComparer.Ordinal);
+
+    /// <summary>The turn to confirm each entry.</summary>
+    private readonly ConcurrentDictionary<string, AsyncLock> _turns = new(StringComparer.Ordinal);
+
+    private readonly ConcurrentDictionary<string, bool> _sighted = new(StringComparer.Ordinal);
 
     /// <summary>The entries that were confirmed, and whether each is broken.</summary>
     private readonly ConcurrentDictionary<string, bool> _confirmed = new(StringComparer.Ordinal);
 
     /// <summary>The entries and items that need no further replay.</summary>
     private readonly ConcurrentDictionary<(string Entry, string? Item), bool> _repeated = [];
+
+    /// <summary>Is called at once with a line about each grave harm that is new, before any replay.</summary>
+    public Action<string>? Sighted { get; init; }
 
     /// <summary>Is called with each failure when it is confirmed, and again when it is shrunk and drawn.</summary>
     public Action<TwinDifference>? Proven { get; init; }
@@ -40,19 +53,32 @@ internal sealed class LifeReplays(
     public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, LifeLane lane, CancellationToken stop)
     {
         var trial = await lane.RunAsync(life, kind, stop);
-        record(trial);
+        Keep(trial);
         return trial;
     }
 
     /// <summary>Runs the steps of a life that follow step <c>after</c>, and repairs what is then refused.</summary>
-    public async Task<List<LifeTrial>> RunStepsAsync(Life whole, int after, LifeLane lane, CancellationToken stop) =>
-        await KeepAsync(await lane.RunStepsAsync(whole, after, stop), lane, stop);
-
-    /// <summary>Records the trials that a lane has just run, and repairs what is then refused.</summary>
-    public async Task<List<LifeTrial>> KeepAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
+    /// <param name="isDisturbed">Tells whether to forget trials that show no harm and were not starved.</param>
+    /// <returns>The trials, or null if they are forgotten.</returns>
+    public async Task<List<LifeTrial>?> RunStepsAsync(
+        Life whole, int after, LifeLane lane, CancellationToken stop, Predicate<List<LifeTrial>> isDisturbed)
     {
-        trials.ForEach(record);
+        var kept = 0;
+        var trials = await lane.RunStepsAsync(whole, after, stop, all =>
+        {
+            if (all[^1].ShowsHarm || all[^1].IsStarved)
+                KeepRest(all);
+        });
+        if (kept == 0 && isDisturbed(trials))
+            return null;
+        KeepRest(trials);
         return await RepairAsync(trials[^1], lane, stop) is { } repaired ? [.. trials, repaired] : trials;
+
+        void KeepRest(List<LifeTrial> all)
+        {
+            all[kept..].ForEach(Keep);
+            kept = all.Count;
+        }
     }
 
     /// <summary>
@@ -65,29 +91,36 @@ internal sealed class LifeReplays(
             ? await RunAsync(last.Life.Then("repair"), TrialKind.First, lane, stop)
             : null;
 
-    /// <summary>Whether a trial has an unlisted violation that neither a busy machine nor a race explains.</summary>
-    public bool HasPlainViolation(LifeTrial trial) => findings.Decide(trial.Life)
-        .Exists(one => one is { Passes: false, Trials.IsRacy: false, Change.IsViolation: true });
-
     /// <summary>Checks the trials of a life's last steps. Returns those from which it may be extended.</summary>
-    public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
+    public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, CancellationToken stop)
     {
-        foreach (var trial in trials.Where(trial => trial.Differs))
-            await DetectFixesAsync(trial.Life, lane, stop);
+        for (var at = 0; at < trials.Count; at++)
+        {
+            for (var count = 0; trials[at].IsStarved && count < MaxStarvedRepeats && !IsFull; count++)
+            {
+                await using var loan = await lanes.BorrowForReplayAsync(trials[at].Life, rank: 0, stop);
+                trials[at] = await RunAsync(trials[at].Life, TrialKind.Replay, loan.Lane, stop);
+            }
+        }
+
+        // Each bug is tested once, and all lives that trigger it wait for the result.
+        var triggered = trials.Where(trial => trial.Differs).SelectMany(one => findings.Bugs.ListTriggered(one.Life));
+        foreach (var issue in triggered.ToList())
+            await _fixTests.GetOrAdd(issue.Id, new Lazy<Task>(() => DetectFixAsync(issue, stop))).Value;
 
         // A violation says more than the difference that led to it, so the worst harm is confirmed first.
         var suspects = trials.SelectMany(trial => findings.Decide(trial.Life))
             .Where(one => !one.Passes && IsBroken(one));
         foreach (var life in suspects.OrderBy(one => one.Change.Rank).Select(one => one.Change.Life).ToList())
         {
-            await ConfirmAsync(life, IsBroken, lane, stop);
+            await ConfirmAsync(life, IsBroken, stop);
             if (findings.Decide(life).Exists(one => IsBroken(one) && one.IsFirm))
                 return [.. trials.TakeWhile(trial => trial.Life.Depth < life.Depth && !trial.Differs)];
         }
 
         // An unapproved change ends nothing, or the run after its approval would find further ones.
         for (var at = 0; at < trials.Count; at++)
-            trials[at] = await ConfirmAsync(trials[at].Life, _ => true, lane, stop) ?? trials[at];
+            trials[at] = await ConfirmAsync(trials[at].Life, _ => true, stop) ?? trials[at];
 
         // Only a failure needs its disks, and a real node has thousands of known violations.
         foreach (var trial in trials.Where(trial => !findings.Decide(trial.Life).Exists(report.IsProven)))
@@ -102,7 +135,7 @@ internal sealed class LifeReplays(
     /// <summary>
     /// Confirms in full the changes that were taken on trust, if the one that was confirmed for them has since passed.
     /// </summary>
-    public async Task SettleAsync(LifeLane lane, CancellationToken stop)
+    public async Task SettleAsync(CancellationToken stop)
     {
         var all = findings.DecideAll().Findings;
         if (all.Exists(report.IsProven))
@@ -110,7 +143,7 @@ internal sealed class LifeReplays(
         _confirmed.Clear();
         _repeated.Clear();
         foreach (var life in all.Where(report.Fails).Select(one => one.Change.Life))
-            await ConfirmAsync(life, report.Fails, lane, stop);
+            await ConfirmAsync(life, report.Fails, stop);
     }
 
     private static bool IsBroken(LifeFinding finding) => finding.Change.Direction == Direction.Broken;
@@ -127,6 +160,20 @@ internal sealed class LifeReplays(
         bool Loses(string word) => Mentions(life, word) && !Mentions(shorter, word);
 
         static bool Mentions(Life whole, string word) => whole.ListPrefixes().Exists(one => one.Step.Has(word));
+    }
+
+    /// <summary>Places a replay in the queue: the worst harm first, and after the repeats of starved trials.</summary>
+    private static int Rank(LifeChange change) =>
+        1 + change.Rank.Item2 + ((int)change.Direction * (LifeViolations.All.Length + 1));
+
+    private void Keep(LifeTrial trial)
+    {
+        record(trial);
+        var grave = trial.Kind == TrialKind.First && trial.ShowsHarm
+            ? findings.Decide(trial.Life).Where(one => one is { IsGrave: true, Passes: false })
+            : [];
+        foreach (var change in grave.Select(one => one.Change).Where(one => _sighted.TryAdd(one.Entry, value: true)))
+            Sighted?.Invoke($"{ChangeText.Describe(change).Cause}, after {change.Life}");
     }
 
     private bool NeedsReplay(LifeFinding finding)
@@ -147,29 +194,28 @@ internal sealed class LifeReplays(
         return !IsBroken(finding) && !_repeated.ContainsKey((entry, item));
     }
 
-    /// <summary>Tests whether the candidate fixes a listed bug that this life triggers, once for each bug.</summary>
-    private async Task DetectFixesAsync(Life life, LifeLane lane, CancellationToken stop)
+    /// <summary>Tests whether the candidate fixes a listed bug.</summary>
+    private async Task DetectFixAsync(KnownIssue issue, CancellationToken stop)
     {
-        using var turn = await _confirming.TakeAsync(stop);
-        foreach (var issue in findings.Bugs.ListTriggered(life).Where(issue => _triedFixes.Add(issue.Id)))
+        foreach (var shortest in LifeBugs.ListShortest([issue]))
         {
-            foreach (var shortest in LifeBugs.ListShortest([issue]))
-            {
-                await RunStepsAsync(shortest, after: -1, lane, stop);
-                while (findings.MayProveFix(issue, shortest))
-                    await RunAsync(shortest, TrialKind.Replay, lane, stop);
-            }
+            await using var loan = await lanes.BorrowForReplayAsync(shortest, rank: 0, stop);
+            await RunStepsAsync(shortest, after: -1, loan.Lane, stop, _ => false);
+            while (findings.MayProveFix(issue, shortest))
+                await RunAsync(shortest, TrialKind.Replay, loan.Lane, stop);
         }
     }
 
     /// <summary>Replays a life until the chosen findings are decided. Returns its last plain replay, if any.</summary>
-    private async Task<LifeTrial?> ConfirmAsync(
-        Life life, Func<LifeFinding, bool> isChosen, LifeLane lane, CancellationToken stop)
+    private async Task<LifeTrial?> ConfirmAsync(Life life, Func<LifeFinding, bool> isChosen, CancellationToken stop)
     {
-        if (!List().Any(one => NeedsReplay(one) || IsNewlyConfirmed(one)))
+        if (FindWorst() is not { } worst)
             return null;
-        using var turn = await _confirming.TakeAsync(stop);
-        var (latest, futile) = (default(LifeTrial), 0);
+        using var turn = await _turns.GetOrAdd(worst.Entry, _ => new()).TakeAsync(stop);
+        if (FindWorst() is null || IsFull)
+            return null;
+        await using var loan = await lanes.BorrowForReplayAsync(life, Rank(worst), stop);
+        var (latest, futile, lane) = (default(LifeTrial), 0, loan.Lane);
         for (var count = 0; !IsFull && !List().Any(one => IsBroken(one) && report.IsProven(one)); count++)
         {
             if (List().Where(NeedsReplay).ToList() is not [_, ..] open
@@ -179,7 +225,7 @@ internal sealed class LifeReplays(
                 progress($"confirming a difference after {life}");
             var rests = count % 2 == 1 && open.Exists(one => one.Change.IsExit);
             var replay = await RunAsync(life, rests ? TrialKind.Rested : TrialKind.Replay, lane, stop);
-            latest = rests ? latest : replay;
+            latest = rests || replay.IsStarved ? latest : replay;
             futile += replay is { Missed: not null } or { Base: null } ? 1 : 0;
         }
 
@@ -194,6 +240,9 @@ internal sealed class LifeReplays(
 
         IEnumerable<LifeFinding> List() => findings.Decide(life).Where(isChosen);
 
+        LifeChange? FindWorst() =>
+            List().Where(one => NeedsReplay(one) || IsNewlyConfirmed(one)).Select(one => one.Change).MinBy(Rank);
+
         bool IsNewlyConfirmed(LifeFinding one) =>
             one is { Passes: false, IsConfirmed: true } && !_confirmed.ContainsKey(one.Change.Entry);
     }
@@ -201,8 +250,7 @@ internal sealed class LifeReplays(
     private async Task AnnounceAsync(LifeFinding failure, LifeLane lane, CancellationToken stop)
     {
         var (change, isBroken) = (failure.Change, IsBroken(failure));
-        _confirmed[change.Entry] = isBroken;
-        if (!report.Fails(failure))
+        if (!_confirmed.TryAdd(change.Entry, isBroken) || !report.Fails(failure))
             return;
 
         // A later life may still show that the refused input harms the base.

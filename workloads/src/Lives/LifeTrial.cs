@@ -10,6 +10,8 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
         && (old.HasCrashed != Candidate.HasCrashed
             || LifeOutcome.Fields.Any(name => !old[name].SetEquals(Candidate[name])));
 
+    public bool IsStarved => Candidate.IsStarved || Base is { IsStarved: true };
+
     /// <summary>
     /// Whether the candidate may have written a damaged file anew, with the damage in it. A repair leaves it alone.
     /// </summary>

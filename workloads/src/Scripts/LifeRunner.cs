@@ -49,6 +49,8 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
 
     public IReadOnlyList<INode> Nodes => _running?.Cluster.Nodes ?? [];
 
+    public int RunningNodes => Nodes.Count(node => node.State != NodeState.Stopped);
+
     /// <summary>The nodes that should be running.</summary>
     public IReadOnlyList<INode> Watched => _running?.Table.Watched ?? [];
 

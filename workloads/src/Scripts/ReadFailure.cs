@@ -11,8 +11,11 @@ internal sealed record ReadFailure(string Answer, string Error)
     public bool IsTimeout => Answer == StepContext.NoAnswer || LawfulErrors.Classify(Error) == ErrorMeaning.Timeout;
 
     /// <summary>Whether a correct node can give this error for a while, as during an election.</summary>
-    public bool MayPass => !IsTimeout
-        && (Answer.StartsWith("503 ", StringComparison.Ordinal) || LawfulErrors.Classify(Error) is not null);
+    public bool MayPass => !IsTimeout && (LacksLeader
+        || Answer.StartsWith("503 ", StringComparison.Ordinal) || LawfulErrors.Classify(Error) is not null);
+
+    /// <summary>Whether the cluster lost its leader meanwhile, which an error such as HTTP 500 does not say.</summary>
+    public bool LacksLeader { get; init; }
 
     /// <summary>
     /// Waits for a leader and returns true if these failures may pass. Otherwise records them, and returns false.
@@ -21,6 +24,9 @@ internal sealed record ReadFailure(string Answer, string Error)
         StepContext step, string request, List<ReadFailure> failures, int tried)
     {
         var isServing = step.CanServe && !step.IsStalled && !failures.Exists(failure => failure.IsTimeout);
+        var lacksLeader =
+            isServing && failures is not [] && !await step.Scripted.HasKeptLeadersAsync(step.Timeout, step.Stop);
+        failures = failures.ConvertAll(failure => failure with { LacksLeader = lacksLeader });
         if (tried < LifeClient.Tries && isServing && failures is not [] && failures.TrueForAll(one => one.MayPass))
         {
             await step.SleepAsync((tried - 1) * LifeClient.RetryMilliseconds);
@@ -28,7 +34,7 @@ internal sealed record ReadFailure(string Answer, string Error)
             return true;
         }
 
-        failures.ForEach(failure => failure.AddTo(step.Outcome, request, isServing));
+        failures.ForEach(failure => failure.AddTo(step.Outcome, request, isServing && !lacksLeader));
         return false;
     }
 

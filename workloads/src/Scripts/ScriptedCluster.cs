@@ -29,6 +29,9 @@ internal sealed class ScriptedCluster(ICluster cluster)
     private readonly ClusterControl _control = new(cluster, TimeProvider.System);
     private readonly Lock _catching = new();
     private readonly int[] _timeouts = new int[cluster.Groups];
+
+    /// <summary>The term of each group when <see cref="FindLagAsync"/> last found its leader.</summary>
+    private readonly ulong[] _terms = new ulong[cluster.Groups];
     private Task _current = Task.CompletedTask;
     private Task? _next;
 
@@ -182,7 +185,7 @@ internal sealed class ScriptedCluster(ICluster cluster)
             var at = Array.FindIndex(all, status => status?.State == Proto.RaftAdminState.Leader);
             if (at < 0)
                 return new("no node leads", "no node became the leader", string.Join(", ", running.Zip(all, Describe)));
-            Leader = running[at];
+            (Leader, _terms[group]) = (running[at], all[at]!.Term);
             var last = all[at]!.LastLogIndex;
             var behind = Array.FindIndex(all, status => !(status?.LeaderId.Length > 0 && status.AppliedIndex >= last));
             if (behind >= 0)
@@ -202,6 +205,20 @@ internal sealed class ScriptedCluster(ICluster cluster)
         static string Describe(ScriptedNode node, Proto.RaftAdminStatusResponse? status) => status is null
             ? $"{node.Id} reports no Raft status"
             : $"{node.Id} is in the state {status.State}, and has applied entry {status.AppliedIndex}";
+    }
+
+    /// <summary>Checks whether each running member has the leader with which the cluster last settled.</summary>
+    public async Task<bool> HasKeptLeadersAsync(TimeSpan timeout, CancellationToken stop)
+    {
+        var kept = await Task.WhenAll(
+            from node in Nodes
+            where node is { IsRunning: true, IsMember: true }
+            from term in _terms.Index()
+            select FollowsAsync(node, term.Index, term.Item));
+        return !kept.Contains(false);
+
+        async Task<bool> FollowsAsync(ScriptedNode node, int group, ulong term) =>
+            await node.FindStatusAsync(group, timeout, stop) is { LeaderId.Length: > 0 } status && status.Term == term;
     }
 
     private static Task<bool> WaitAsync(Func<Task<bool>> isDone, TimeSpan timeout, CancellationToken stop)

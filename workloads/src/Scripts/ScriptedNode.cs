@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Proto;
 
@@ -16,10 +17,7 @@ internal sealed class ScriptedNode(INode node)
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), HeadStart = TimeSpan.FromSeconds(3);
 
-    /// <summary>Allows one start for each core, so that starts do not starve the nodes that already run.</summary>
-    private static readonly SemaphoreSlim Starting = new(Environment.ProcessorCount);
-
-    private bool _hasAnswered;
+    private bool _hasAnswered, _hasLoggedHalt;
     private StartChange? _flags = new();
 
     /// <summary>The last log line that was taken. Lines can be equal, so it is found by its identity.</summary>
@@ -78,22 +76,14 @@ internal sealed class ScriptedNode(INode node)
     public async Task StartAsync(
         DiskImage image, StartChange change, TimeSpan wait, CancellationToken stop, Action? restored = null)
     {
-        await Starting.WaitAsync(stop);
-        try
-        {
-            await (image.Files is [] ? node.WipeAsync(stop) : node.RestoreAsync(image, stop));
+        await (image.Files is [] ? node.WipeAsync(stop) : node.RestoreAsync(image, stop));
 
-            // With Docker, changing the flags creates a new container.
-            if (change != _flags)
-                await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
-            restored?.Invoke();
-            await node.StartAsync(wait, stop);
-            (Id, IsInUse, IsDown) = (change.Id ?? node.Id, true, false);
-        }
-        finally
-        {
-            Starting.Release();
-        }
+        // With Docker, changing the flags creates a new container.
+        if (change != _flags)
+            await node.ChangeStartAsync((_flags = change) with { IgnoresEarlier = true }, stop);
+        restored?.Invoke();
+        await node.StartAsync(wait, stop);
+        (Id, IsInUse, IsDown) = (change.Id ?? node.Id, true, false);
     }
 
     /// <summary>Changes the flags of the next start, but keeps the join flags and the KEKs of earlier ones.</summary>
@@ -108,6 +98,7 @@ internal sealed class ScriptedNode(INode node)
     {
         await node.KillAsync(stop);
         (IsInUse, IsHalted, Serves, _hasAnswered, Exit, IsMember) = (false, false, false, false, null, true);
+        _hasLoggedHalt = false;
     }
 
     /// <summary>Returns the Raft status of a group, counted from 0, or null if the node does not answer.</summary>
@@ -122,7 +113,9 @@ internal sealed class ScriptedNode(INode node)
         }
         catch (GrpcException error)
         {
-            IsHalted |= _hasAnswered && group == 0 && error.Status == GrpcStatus.Unavailable;
+            // A starved node resets connections too, so only the log tells that it has closed its port for good.
+            if (_hasAnswered && group == 0 && error.Status == GrpcStatus.Unavailable)
+                IsHalted |= _hasLoggedHalt || (await ReadNewLinesAsync(stop)).Any(HaltWatch.IsFatal);
             return null;
         }
     }
@@ -143,10 +136,10 @@ internal sealed class ScriptedNode(INode node)
     /// <summary>Returns the lines that the node has logged since the last call.</summary>
     public async Task<ImmutableArray<string>> TakeLogAsync(CancellationToken stop)
     {
-        var tail = await node.ReadLogTailAsync(LogFile.TailLines, stop);
-        var lines = tail.Reverse().TakeWhile(line => !ReferenceEquals(line, _lastLine)).Reverse().ToImmutableArray();
+        var lines = await ReadNewLinesAsync(stop);
+        _hasLoggedHalt |= IsInUse && lines.Any(HaltWatch.IsFatal);
 
-        // All empty lines are one object.
+        // Empty strings share one reference, so they cannot mark the position.
         _lastLine = lines.LastOrDefault(line => line is not "") ?? _lastLine;
         return lines;
     }
@@ -163,6 +156,12 @@ internal sealed class ScriptedNode(INode node)
             return null;
         }
     }
+
+    private async Task<ImmutableArray<string>> ReadNewLinesAsync(CancellationToken stop) =>
+    [
+        .. (await node.ReadLogTailAsync(LogFile.TailLines, stop))
+            .Reverse().TakeWhile(line => !ReferenceEquals(line, _lastLine)).Reverse(),
+    ];
 
     private NodeExit? FindOwnExit() => node.LastExit is { Requested: false } exit ? exit : null;
 }

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// </summary>
 internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
 {
-    public const string NoAnswer = "no answer";
+    public const string NoAnswer = LifeOutcome.NoAnswer;
 
     private const int MaxPauseMilliseconds = 60;
 

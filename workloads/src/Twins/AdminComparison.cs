@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
 using Elastickv.Jepsen.Workloads.Verdicts;
@@ -23,7 +24,6 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// </summary>
     private static readonly Request Pause = new(Request.Sleep, "1500");
 
-    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(60), MaxShrinking = TimeSpan.FromMinutes(2);
 
     private readonly TwinLedger _ledger = new([table]);
@@ -53,6 +53,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public Action<string> Progress { get; init; } = _ => { };
 
+    /// <summary>How far the comparison has got. Any thread may ask.</summary>
+    public WorkShare Share { get; private set; } = new(0, "");
+
     /// <summary>Whether the candidate exits or hangs, so that further clusters would mostly wait for it.</summary>
     private bool HasFailedNode => Judge.HasFailedNode(pair) || _found.Exists(one => EndsCandidate(one.Suspect));
 
@@ -64,11 +67,11 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         foreach (var section in sections)
         {
             var isDue = !section.IsOptional || SendsAll || (SendsStarts && section.Tier == SectionTier.More);
-            var isLate = time.GetElapsedTime(began) >= (isDue && !HasFailedNode ? duration + MaxOvertime : duration);
+            var isLate = (!isDue || HasFailedNode) && time.GetElapsedTime(began) >= duration;
             late += isLate ? 1 : 0;
             if (isLate || _unusable.Contains(NameCluster(section)))
                 continue;
-            Progress($"admin: cluster {++done} of {sections.Count}, {section.Name}");
+            Share = WorkShare.Of(done++, sections.Count - late, "admin clusters");
             var trial = await CompareAsync(section, stop);
             reached += section.IsOptional ? 0 : trial.Comparable;
         }

@@ -35,6 +35,10 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     private int _failures;
     private bool _hasAnnounced;
 
+    /// <summary>The causes of the differences that would fail if new clusters confirm them.</summary>
+    public IEnumerable<string> Causes =>
+        _reported.Where(one => judge.Fails(judge.Describe(one, again: null))).Select(one => one.Cause);
+
     public bool IsWriter(Request request) => _firstExamples.Exists(one => one.Writer == request.Operation);
 
     public bool EndsCandidate(Request request) =>

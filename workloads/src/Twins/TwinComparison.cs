@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Derived;
 
@@ -15,14 +16,13 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> tables, TimeProvider time)
 {
     private const int BatchRequests = 4000, NightlyBorders = 4;
-    private const string Starved = "the time ran out before every row was sent";
+    private const string Unsent = "not every row was sent, because the candidate keeps failing";
 
     /// <summary>The passes over the core sections in each round, each with new random values and order.</summary>
     private const int PassesPerRound = 6;
 
-    public static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
-
-    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
+    /// <summary>The shares of the core sections and of the others in the time of what is required.</summary>
+    private const double CoreShare = 0.1, SectionShare = 0.4;
 
     private readonly TwinLedger _ledger = new(tables);
     private readonly List<string> _doubts = [];
@@ -32,9 +32,11 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private HashSet<Request>? _accepted;
 
     private SequenceComparer _comparer = null!;
-    private TimeSpan _nextProgress = ProgressInterval, _deadline;
+    private SuspectList? _suspects;
+    private TimeSpan _duration;
     private long _began;
     private int _derived;
+    private double _sectionsDone;
 
     /// <summary>
     /// Whether the first full pass is over, after which running out of time is not reported as an omission.
@@ -51,16 +53,25 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     public bool SendsAll { get; init; }
 
     /// <summary>
-    /// The minimum number of generated request variants to send. The comparison may overrun its duration to reach it,
-    /// so that a busy machine does not test less.
+    /// The minimum number of generated request variants to send. The comparison overruns its duration to reach it, so
+    /// that a busy machine does not test less.
     /// </summary>
     public int MinDerived { get; init; }
 
     /// <summary>Whether the comparison stops early once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>Tells whether the comparison may stop after <see cref="MinDerived"/> variants with time left.</summary>
-    public Func<bool> MayEndAtMinimum { get; init; } = () => false;
+    /// <summary>Whether the comparison stops after <see cref="MinDerived"/> variants, even with time left.</summary>
+    public bool EndsAtMinimum { get; init; }
+
+    /// <summary>The time beyond the duration for what only <see cref="SendsAll"/> sends.</summary>
+    public TimeSpan ExtraTime { get; init; }
+
+    /// <summary>Tells whether other work goes on, whose idle time more requests may fill.</summary>
+    public Func<bool> IsBesideWork { get; init; } = () => false;
+
+    /// <summary>Waits until the machine has time for requests beyond the minimum.</summary>
+    public Func<CancellationToken, Task> AwaitIdleTimeAsync { get; init; } = _ => Task.CompletedTask;
 
     /// <summary>Optional node settings. The requests are sent again under each one.</summary>
     public IReadOnlyList<SettingRow> Settings { get; init; } = [];
@@ -74,6 +85,18 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     public Action<string> Progress { get; init; } = _ => { };
 
+    /// <summary>The differences that have recurred, and wait for their replay on new clusters.</summary>
+    public IEnumerable<string> Sightings => _suspects?.Causes ?? [];
+
+    /// <summary>Measures how far the comparison has got. Any thread may ask.</summary>
+    public WorkShare Measure()
+    {
+        var spent = _began == 0 ? 0 : time.GetElapsedTime(_began) / (_duration + ExtraTime);
+        var required = _sectionsDone + ((1 - CoreShare - SectionShare) * Math.Min(1, _derived / (double)MinDerived));
+        var done = Math.Min(1, MinDerived == 0 ? spent : EndsAtMinimum ? required : Math.Min(spent, required));
+        return new(done, $"{(int)(100 * done)} % of the requests");
+    }
+
     /// <summary>Sends the core sections, which take seconds.</summary>
     /// <returns>
     /// A function that sends every other request, repeats requests until the time is up, and reports. The time until
@@ -81,7 +104,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// </returns>
     public async Task<Func<Task<TwinReport>>> BeginAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
-        var suspects = new SuspectList(pair, Judge, _ledger, Progress);
+        var suspects = _suspects = new SuspectList(pair, Judge, _ledger, Progress);
         var schedule = new TwinSchedule(tables, report.Seed) { Touched = Touched };
         _comparer = new(pair, Judge, _ledger, suspects)
         {
@@ -90,27 +113,29 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Progress = Progress,
             Count = Count,
         };
-        (_began, _deadline) = (time.GetTimestamp(), duration + MaxOvertime);
+        (_duration, _began) = (duration, time.GetTimestamp());
         var core = schedule.ListCore();
-        await SendAloneAsync(core, stop);
+        foreach (var sequence in core)
+            await _comparer.CompareAsync(sequence, stop);
         await DiscardSlowedAsync(core);
+        _sectionsDone = CoreShare;
         var paused = time.GetTimestamp();
         return () =>
         {
             _began += time.GetTimestamp() - paused;
-            return FinishAsync(report, schedule, suspects, duration, stop);
+            return FinishAsync(report, schedule, suspects, stop);
         };
     }
 
     private async Task<TwinReport> FinishAsync(
-        TwinReport report, TwinSchedule schedule, SuspectList suspects, TimeSpan duration, CancellationToken stop)
+        TwinReport report, TwinSchedule schedule, SuspectList suspects, CancellationToken stop)
     {
         var races = new RaceComparison(pair, Progress);
-        await SendSectionsAsync(schedule, SendsAll ? _deadline : duration, stop);
+        await SendSectionsAsync(schedule, _duration + ExtraTime, stop);
         _comparer.ForgetLosses();
         if (Derives)
-            await DeriveAsync(schedule, races, SendsAll ? _deadline : duration, stop);
-        await RepeatAsync(schedule, duration, stop);
+            await DeriveAsync(schedule, races, _duration + ExtraTime, stop);
+        await RepeatAsync(schedule, _duration, stop);
         report = await suspects.ConfirmAsync(report, stop);
         await Judge.ReplayExitsAsync(pair, stop);
         await pair.RenewAsync();
@@ -134,17 +159,19 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private async Task SendSectionsAsync(TwinSchedule schedule, TimeSpan end, CancellationToken stop)
     {
         var more = schedule.DrawSections(SectionTier.More, SendsAll ? SectionTier.Nightly : SectionTier.More);
-        if (!await SendTogetherAsync("sequences of further sections", more, _deadline, stop))
-            _doubts.Add(Starved);
-        foreach (var route in Derives ? schedule.ListRoutes(SendsAll ? NightlyBorders : 1, Settings) : [])
+        if (!await SendTogetherAsync("sequences of further sections", more, TimeSpan.MaxValue, stop))
+            _doubts.Add(Unsent);
+        var routes = Derives ? schedule.ListRoutes(SendsAll ? NightlyBorders : 1, Settings) : [];
+        foreach (var route in routes)
         {
             var highest = route.Setting is null ? SectionTier.More : SectionTier.Core;
             var all = schedule.DrawSections(SectionTier.Core, highest, route);
             var isRequired = MinDerived > 0 && route.Setting is null;
             if (!await SendTogetherAsync($"sequences{route.Description}", all, end, stop) && isRequired)
-                _doubts.Add(Starved);
+                _doubts.Add(Unsent);
             if (route.Nodes == 1)
                 await pair.DiscardAsync(route);
+            _sectionsDone += SectionShare / routes.Count;
         }
     }
 
@@ -194,6 +221,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var (sent, compared) = (0, 0);
         while (sent < all.Count && GoesOn())
         {
+            if (MinDerived > 0 && _derived >= MinDerived && !SendsAll)
+                await AwaitIdleTimeAsync(stop);
             var batch = new List<RequestSequence>();
             for (var size = 0; size < BatchRequests && sent < all.Count; size += batch[^1].Requests.Length)
                 batch.Add(ReadBack.AddTo(all[sent++]));
@@ -205,19 +234,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Omit(compared == 0 ? $"all {name}" : $"{all.Count - compared} of {all.Count} {name}");
         return compared == all.Count;
 
-        // A candidate that keeps exiting would use up the overtime with restarts.
-        bool GoesOn() => HasTime(Judge.HasFailedNode(pair) && !SendsAll ? _deadline - MaxOvertime : AdjustEnd(end));
-    }
-
-    private async Task SendAloneAsync(List<RequestSequence> all, CancellationToken stop)
-    {
-        foreach (var sequence in all)
-        {
-            if (HasTime(_deadline + (SendsAll ? MaxOvertime : TimeSpan.Zero)))
-                await _comparer.CompareAsync(sequence, stop);
-            else
-                _doubts.Add(Starved);
-        }
+        // A candidate that keeps exiting would use up the time with restarts.
+        bool GoesOn() => HasTime(Judge.HasFailedNode(pair) ? _duration + ExtraTime : AdjustEnd(end));
     }
 
     private async Task DiscardSlowedAsync(List<RequestSequence> sent)
@@ -226,26 +244,15 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             await pair.DiscardAsync(route);
     }
 
-    /// <summary>Postpones the end until the minimum is sent, and then brings it forward if that is allowed.</summary>
+    /// <summary>Postpones the end of the first pass until the minimum is sent, and while other work goes on.</summary>
     private TimeSpan AdjustEnd(TimeSpan end)
     {
-        if (_derived < MinDerived)
-            return _repeats ? end : _deadline;
-        return MinDerived > 0 && MayEndAtMinimum() ? TimeSpan.Zero : end;
+        if (MinDerived > 0 && (_derived < MinDerived || IsBesideWork()))
+            return _repeats ? end : TimeSpan.MaxValue;
+        return MinDerived > 0 && EndsAtMinimum ? TimeSpan.Zero : end;
     }
 
-    /// <summary>Checks whether time remains before <c>end</c>, and periodically reports progress.</summary>
-    private bool HasTime(TimeSpan end)
-    {
-        var elapsed = time.GetElapsedTime(_began);
-        if (elapsed >= _nextProgress)
-        {
-            _nextProgress = elapsed + ProgressInterval;
-            Progress($"{elapsed.TotalSeconds:0} s: {_ledger.Equal} equal replies");
-        }
-
-        return elapsed < end;
-    }
+    private bool HasTime(TimeSpan end) => time.GetElapsedTime(_began) < end;
 
     private void Omit(string what)
     {

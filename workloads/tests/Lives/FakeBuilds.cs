@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
@@ -17,6 +19,10 @@ internal static class FakeBuilds
     public static Build When(Func<Life, bool> applies, string name, string fact) =>
         (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
 
+    /// <summary>Lends one lane to all lives, by default on a machine that keeps up.</summary>
+    public static LifeLanes Lend(LifeLane lane, WorkQueue? queue = null) =>
+        new(queue ?? FakeMachine.OpenQueue(), _ => lane, builds: 2) { MaxLanes = 1 };
+
     public static async Task<TwinReport> CompareAsync(
         Build? old, Build now, string approved = "", string? listed = null, bool isRecorded = true,
         string? folder = null)
@@ -27,7 +33,7 @@ internal static class FakeBuilds
         var empty = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
         var approvals = new ApprovedChanges("approved.txt", approved);
         using var log = folder is null ? null : new LifeLog(folder, empty, bugs, approvals.Lines);
-        var comparison = new LifeComparison([lane], bugs, TimeProvider.System)
+        var comparison = new LifeComparison(Lend(lane), bugs, TimeProvider.System)
         {
             Log = log,
             Budget = TimeSpan.FromHours(1),

@@ -62,7 +62,7 @@ internal sealed class FeatureLivesTests
         var gaining = When(life => life.Step.Verb == "rewrap", LifeOutcome.Answer, reply);
         await using var lane = new LifeLane(new FakeRunner(lacking), new FakeRunner(gaining));
         var lives = Create(Feature.Rewrap);
-        var comparison = new LifeComparison([lane], new([], []), TimeProvider.System)
+        var comparison = new LifeComparison(Lend(lane), new([], []), TimeProvider.System)
         {
             Budget = TimeSpan.Zero,
             MayOverrun = true,

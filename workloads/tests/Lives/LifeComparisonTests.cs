@@ -29,7 +29,7 @@ internal sealed class LifeComparisonTests
     {
         var (issues, seen) = (KnownIssueFile.ShippedIssues, new HashSet<string>(StringComparer.Ordinal));
         await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(Record));
-        var comparison = new LifeComparison([lane], new([.. issues], []), TimeProvider.System)
+        var comparison = new LifeComparison(Lend(lane), new([.. issues], []), TimeProvider.System)
         {
             Budget = TimeSpan.Zero,
             MayOverrun = true,
@@ -114,15 +114,14 @@ internal sealed class LifeComparisonTests
         await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(lossy));
         var bugs = new LifeBugs([], [KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-120")]);
 
-        var report = await new LifeComparison([lane], bugs, TimeProvider.System) { Budget = TimeSpan.Zero }
+        var report = await new LifeComparison(Lend(lane), bugs, TimeProvider.System) { Budget = TimeSpan.Zero }
             .RunAsync(new("base", "candidate", 1), CancellationToken.None);
 
         Assert.That(report.Differences.Single().Returns, Is.EqualTo("U-120"));
     }
 
-    [TestCase(null, Verdict.Unknown)]
-    [TestCase(3, Verdict.Valid)]
-    public async Task Guard_cases_that_time_leaves_out_matter_only_if_all_are_required(int? minutes, Verdict verdict)
+    [Test]
+    public async Task Guard_cases_that_time_leaves_out_in_containers_are_named()
     {
         var time = new FakeTimeProvider();
         await using var lane = new LifeLane(null, new FakeRunner((life, _, outcome) =>
@@ -130,43 +129,18 @@ internal sealed class LifeComparisonTests
             time.Advance(TimeSpan.FromMinutes(life.Has("stop") ? 1 : 0));
             return outcome;
         }));
-        var comparison = new LifeComparison([lane], new([], []), time)
+        var comparison = new LifeComparison(Lend(lane), new([], []), time)
         {
             Budget = TimeSpan.FromMinutes(1),
             MayOverrun = true,
             Guards = GuardTable.Cases,
-            GuardTime = TimeSpan.FromMinutes(1) * minutes,
+            GuardTime = TimeSpan.FromMinutes(3),
         };
 
         var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
 
-        Assert.That(report.Verdict, Is.EqualTo(verdict));
-        Assert.That(report.Doubts.Concat(report.NotCompared), Has.One.Contains("guard cases"));
-    }
-
-    [TestCase(1)]
-    [TestCase(8)]
-    public async Task Progress_counts_down_to_the_end_of_the_guard_cases(int minutes)
-    {
-        var (time, lines) = (new FakeTimeProvider(), new List<string>());
-        await using var lane = new LifeLane(null, new FakeRunner((life, _, outcome) =>
-        {
-            time.Advance(TimeSpan.FromSeconds(life.Has("stop") ? 5 : 0));
-            return outcome;
-        }));
-        var comparison = new LifeComparison([lane], new([], []), time)
-        {
-            Budget = TimeSpan.FromMinutes(minutes),
-            MayOverrun = true,
-            Guards = GuardTable.Cases,
-            GuardTime = TimeSpan.FromMinutes(3),
-            Progress = lines.Add,
-        };
-
-        await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
-
-        Assert.That(lines, Has.Some.EndsWith("guard cases, 2 min left").And.Some.Match(@"guard cases, \d+ s left$"));
-        Assert.That(lines.Count(line => line.EndsWith("guard cases", StringComparison.Ordinal)), Is.LessThan(2));
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(report.NotCompared, Has.One.Contains("guard cases"));
     }
 
     [TestCase(LifeOutcome.Report, "GetCapability: epoch 7", ExpectedResult = true)]
@@ -175,7 +149,7 @@ internal sealed class LifeComparisonTests
     {
         var changed = When(life => life.Has(KeyVerb.EnableStorage) && life.Has("join"), field, fact);
         await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(changed));
-        var comparison = new LifeComparison([lane], new([], []), new FakeTimeProvider())
+        var comparison = new LifeComparison(Lend(lane), new([], []), new FakeTimeProvider())
         {
             Budget = TimeSpan.Zero,
             MayOverrun = true,

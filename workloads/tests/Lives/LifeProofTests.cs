@@ -13,7 +13,7 @@ internal sealed class LifeProofTests
     {
         var proven = new List<TwinDifference>();
         await using var lane = new LifeLane(new FakeRunner(Encrypt), new FakeRunner(EndEncryption));
-        var comparison = new LifeComparison([lane], new([], []), TimeProvider.System)
+        var comparison = new LifeComparison(Lend(lane), new([], []), TimeProvider.System)
         {
             Budget = TimeSpan.FromHours(1),
             LastTier = 0,

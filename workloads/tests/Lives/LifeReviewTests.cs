@@ -269,7 +269,7 @@ internal sealed class LifeReviewTests
     {
         await using var lane = new LifeLane(new FakeRunner(old), new FakeRunner(now));
         var approvals = new ApprovedChanges("file", approved);
-        var comparison = new LifeComparison([lane], new([], []), TimeProvider.System)
+        var comparison = new LifeComparison(Lend(lane), new([], []), TimeProvider.System)
         {
             Budget = TimeSpan.Zero,
             MayOverrun = true,

@@ -17,7 +17,7 @@ internal sealed class WindowComparisonTests
 
     [TestCase(1, Verdict.Valid)]
     [TestCase(100, Verdict.Invalid)]
-    public async Task A_late_reply_is_confirmed_after_all_windows(int times, Verdict verdict)
+    public async Task A_late_reply_counts_only_if_it_recurs(int times, Verdict verdict)
     {
         var (first, order) = (Windows[0].Life.Parent, new List<Life>());
 
@@ -28,7 +28,6 @@ internal sealed class WindowComparisonTests
         });
 
         Assert.That(report.Verdict, Is.EqualTo(verdict));
-        Assert.That(order.TakeWhile(life => life != Windows[^1].Life).Count(life => life == first), Is.EqualTo(1));
         Assert.That(order.Count(life => life == first), Is.GreaterThan(1));
     }
 
@@ -109,7 +108,7 @@ internal sealed class WindowComparisonTests
     private static async Task<TwinReport> RunAsync(List<GuardCase> windows, Build old, Build now)
     {
         await using var lane = new LifeLane(new FakeRunner(old), new FakeRunner(now));
-        var comparison = new LifeComparison([lane], new([], []), new FakeTimeProvider())
+        var comparison = new LifeComparison(Lend(lane), new([], []), new FakeTimeProvider())
         {
             Budget = TimeSpan.Zero,
             MayOverrun = true,

@@ -218,11 +218,30 @@ internal sealed class ComparisonRulesTests
                 Derives = true,
                 MinDerived = minimum,
                 EndsWhenSent = true,
-                MayEndAtMinimum = () => mayEnd,
+                EndsAtMinimum = mayEnd,
             };
             await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.FromHours(1), default);
             return candidate.Received.Count;
         }
+    }
+
+    [Test]
+    public async Task Beside_other_work_requests_beyond_the_minimum_wait_for_idle_time()
+    {
+        var (reader, time, waits) = (new TableReader(), new FakeTimeProvider(), 0);
+        reader.Add("table", Table);
+        var comparison = new TwinComparison(new(new SetStore(), new SetStore(), time), reader.Tables, time)
+        {
+            Derives = true,
+            MinDerived = 1,
+            EndsAtMinimum = true,
+            IsBesideWork = () => waits < 2,
+            AwaitIdleTimeAsync = _ => Task.FromResult(++waits),
+        };
+
+        var report = await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.FromHours(1), default);
+
+        Assert.That((waits, report.Verdict), Is.EqualTo((2, Verdict.Valid)));
     }
 
     [TestCase("error 409", ExpectedResult = 0)]

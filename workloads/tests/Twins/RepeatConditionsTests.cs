@@ -83,11 +83,11 @@ internal sealed class RepeatConditionsTests
     }
 
     [Test]
-    public async Task A_comparison_without_time_for_its_sections_is_unknown_and_may_be_repeated()
+    public async Task A_slow_comparison_still_sends_all_its_sections()
     {
         var report = await CompareAsync(new Node(), new Node(), step: TimeSpan.FromMinutes(3));
 
-        Assert.That((report.Verdict, report.Equal, report.HasUnconfirmed), Is.EqualTo((Verdict.Unknown, 2, false)));
+        Assert.That((report.Verdict, report.Equal, report.HasUnconfirmed), Is.EqualTo((Verdict.Valid, 5, false)));
     }
 
     [Test]

@@ -62,7 +62,7 @@ internal sealed class TwinComparisonTests
         var report = await finish();
 
         Assert.That(events, Is.EqualTo(["proven", "other work"]));
-        Assert.That(report.Doubts, Has.None.Contains("time ran out"));
+        Assert.That(report.Doubts, Has.None.Contains("not every row"));
     }
 
     [Test]

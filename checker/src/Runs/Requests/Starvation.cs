@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
@@ -15,6 +16,12 @@ internal static class Starvation
     private const double MaxOwnShare = 0.7;
 
     /// <summary>
+    /// The mean time between readings of the load, in nanoseconds, from which the machine is overloaded and not only
+    /// busy. The suite sleeps for one second between them, and a busy machine adds a few milliseconds to that.
+    /// </summary>
+    private const long OverdueReadings = 1_030_000_000;
+
+    /// <summary>
     /// Describes the resource that was scarce in an interval, or returns null if there is no evidence of one.
     /// </summary>
     public static string? Find(RunRecord run, long begin, long end) => Measure(run, begin, end) switch
@@ -23,6 +30,22 @@ internal static class Starvation
         { Disk: >= MinPressure } => "the disk was slow",
         _ => null,
     };
+
+    /// <summary>
+    /// Turns an outage into a doubt if the machine was overloaded during it, so that even the suite's timers ran late.
+    /// </summary>
+    public static Finding Discount(Finding outage, RunRecord run, long begin, long end)
+    {
+        var parts = run.Load.Where(load => load.End > begin && load.Begin < end);
+        return parts.Average(load => (double?)load.End - load.Begin) > OverdueReadings
+            && Find(run, begin, end) is { } shortage
+            ? new(RunKinds.Starved, $"The machine was overloaded ({shortage}). That may explain this: {outage.Message}")
+            {
+                Node = outage.Node,
+                IsDoubt = true,
+            }
+            : outage;
+    }
 
     public static bool IsCpuScarce(RunRecord run, long begin, long end) => Measure(run, begin, end)?.Cpu >= MinPressure;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -20,10 +21,9 @@ internal static class CampaignCommand
         soak          The scenario soak, which takes 45 minutes.
         crash-sweep   Kills an instrumented node at each disk call that it executes. A nightly does a part of this.
 
-        The gate, a nightly of 20m or more, and pull-request --against then measure cost for 2 more minutes.
-        Before the runs they compare answers as twins does: the gate for 25 s, a pull request for 2m or more,
-        a nightly for up to 10m. After a proven regression, a pull request skips repeats and cost.
-        A pull-request or gate is unknown if the budget leaves out a run.
+        Beside the runs, answers are compared as twins does. The gate, a nightly of 20m or more, and
+        pull-request --against then measure cost. After a proven regression, a pull request skips repeats and cost.
+        --budget limits the whole command. If needed work is left then, or at a signal, the verdict is unknown.
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
         "allow-skip" in the file names it. The disks of valid runs are removed.
         Runs avoid known issues. A nightly, the gate and a complete file also run each issue's own scenario once.
@@ -45,7 +45,7 @@ internal static class CampaignCommand
             command.Add(option);
         command.SetAction(async (parsed, stop) =>
         {
-            var output = parsed.InvocationConfiguration.Output;
+            var (output, clock) = (parsed.InvocationConfiguration.Output, Stopwatch.StartNew());
             var order = await options.ReadAsync(parsed, stop, validate: planned => stages.Read(parsed, planned));
             order.Subjects[0].Requests.WarnOfUnsent([.. order.AllRuns.Select(run => run.Plan)], output);
             if (order.IsDryRun)
@@ -55,7 +55,7 @@ internal static class CampaignCommand
             }
 
             order = order with { Points = await PointTargets.ChooseAsync(order, faults, output, stop) };
-            return await CampaignSession.RunAsync(order, stages.Read(parsed, order), faults, output, signals);
+            return await CampaignSession.RunAsync(order, stages.Read(parsed, order), faults, output, signals, clock);
         });
         return command;
     }

@@ -203,9 +203,10 @@ internal sealed class ReproCommand
         {
             BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, stop)),
         };
+        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, template.Store, output, stop);
         var proof = new FixProof(session, build, build with { Template = old.Repeat(template) }, stop)
         {
-            Compare = new ProofComparison(request, known, template.Store, output).RunAsync,
+            Compare = new ProofComparison(request, known, template.Store, queue, output).RunAsync,
             Project = ProjectOptions.FindSource(parsed) is null ? null
                 : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
                 : [],

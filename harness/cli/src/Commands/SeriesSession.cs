@@ -130,12 +130,12 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         var group = new ComparisonGroup(shares: 1);
         var seconds = TimeProvider.System.GetElapsedTime(began).TotalSeconds;
         var runs = group.Begin(RunSample.Of(first, policy), seconds, series.Runs.Count, series.Sought);
-        using var comparer = new BuildComparer(against, faults, _output, signals)
+        signals.OnSignal = _ => _output.WriteLine(SeriesText.Stopping);
+        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, series.Runs[0].Store, _output, signals.Stop);
+        using var comparer = new BuildComparer(against, faults, queue, _output, signals.Stop)
         {
             // Two clusters cannot share fixed ports.
-            Jobs = series.Runs[0] is { BasePort: null, Engines.Count: 0 }
-                ? CampaignJobs.Fit(Math.Min(2, Environment.ProcessorCount), series.Runs[0].Store, _output)
-                : 1,
+            Jobs = series.Runs[0] is { BasePort: null, Engines.Count: 0 } ? 2 : 1,
         };
         var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(first, runs, series.Runs, policy)])
             .SingleAsync(CancellationToken.None);

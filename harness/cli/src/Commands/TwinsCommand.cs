@@ -29,6 +29,8 @@ internal sealed class TwinsCommand
         Exit codes: 0 no difference fails, 1 one does, 2 unknown.
         """;
 
+    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(10);
+
     private readonly Option<string?> _binary = new("--node-binary")
     {
         Description = "The binary to test. [default: the reference node]",
@@ -51,6 +53,11 @@ internal sealed class TwinsCommand
     {
         Description = "How long to send requests. Every row is sent once, even if that takes longer. "
             + "[default: 25s, or 3m with --against]",
+    };
+
+    private readonly Option<string?> _budget = new("--budget")
+    {
+        Description = "Time limit of the whole command. [default: twice the announced time, and 10m more]",
     };
 
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Decides the requests. [default: 1]" };
@@ -78,7 +85,8 @@ internal sealed class TwinsCommand
 
     private IEnumerable<Option> All =>
     [
-        _binary, _image, _against, _protocols, _duration, _seed, _output, _nightly, _dryRun, _requests, .. _twins.All,
+        _binary, _image, _against, _protocols, _duration, _budget, _seed, _output, _nightly, _dryRun, _requests,
+        .. _twins.All,
         .. _known.All.Where(option => option.Name is "--known-issues" or "--drop-known"),
         .. _setup.All.Where(option =>
             option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption" or "--kek-service"
@@ -122,20 +130,12 @@ internal sealed class TwinsCommand
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, parsed.GetValue(_binary), image), stop);
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
         output = TextWriter.Synchronized(output);
-        var proven = new ProvenFailures(request, folder, output);
+        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text) : Slack + (2 * request.ExpectedDuration);
+        using var queue = MachineQueue.Open(budget, folder, output, stop);
+        var session = new TwinSession(request, folder, queue, output);
         TwinReport report;
-        try
-        {
-            report = await TwinSession.RunAsync(request with { Proven = proven.Add }, folder, output, stop);
-        }
-        catch (OperationCanceledException)
-            when (stop.IsCancellationRequested && proven.Report.Verdict == Verdict.Invalid)
-        {
-            report = proven.Report;
-            var details = ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName));
-            await output.WriteLineAsync($"\nInterrupted, so more may have changed. Details: {details}");
-        }
-
+        await using (QueueProgress.Start(session.Progress, request.ExpectedDuration, queue))
+            report = await session.RunAsync(queue.End);
         await output.WriteLineAsync(report.FormatHeadline());
         return ExitCode.Of(report.Verdict);
     }

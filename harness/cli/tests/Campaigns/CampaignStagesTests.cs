@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
 using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 using Microsoft.Extensions.Time.Testing;
 
@@ -60,17 +62,6 @@ internal sealed class CampaignStagesTests
             };
     }
 
-    [TestCase("")]
-    [TestCase(" --against /bin/false")]
-    public async Task A_short_nightly_has_time_for_all_guard_cases(string options)
-    {
-        Assert.That(await FindFirstStageAsync("10m"), Is.EqualTo(await FindFirstStageAsync("20m")));
-
-        async Task<string> FindFirstStageAsync(string budget) =>
-            (await PlanAsync($"nightly --budget {budget}{options}".Split(' ')))
-                .Split('\n').Single(line => line.StartsWith("time: ", StringComparison.Ordinal)).Split(',')[0];
-    }
-
     [TestCase("", false)]
     [TestCase("\"complete\": true,", true)]
     [TestCase("\"complete\": true, \"known-scenarios\": false,", false)]
@@ -101,37 +92,67 @@ internal sealed class CampaignStagesTests
     }
 
     [Test]
-    public async Task A_stage_that_hangs_is_unknown_and_the_next_one_runs()
+    public async Task A_campaign_that_is_cut_short_at_any_moment_names_what_is_left(
+        [Values] bool bySignal, [Range(0, 3)] int finished)
     {
         using var folder = new TestFolder();
+        using var signals = new Signals(CancellationToken.None);
+        var time = new FakeTimeProvider();
+        using var queue = new WorkQueue(new FakeMachine(), time, TimeSpan.FromSeconds(1), signals.Stop);
+        string[] names = ["answers", "repeats", "cost"];
+        var stages = names.Select((name, at) => new Scripted(name, context =>
+        {
+            if (at == finished && bySignal)
+                signals.Abort();
+            else if (at == finished)
+                time.Advance(TimeSpan.FromSeconds(1));
+            return at < finished ? Task.CompletedTask : Task.Delay(Timeout.Infinite, context.Stop);
+        }));
 
-        var context = await RunAsync(CreateOrder("gate"), folder, new Hanging(), new Failing("runs", false));
+        var runner = await RunAsync(CreateOrder("gate"), folder, queue, signals, [.. stages]);
 
-        Assert.That(context.HasFailed);
+        var left = string.Join(", ", names[finished..]);
+        var reason = bySignal ? $"it was interrupted, and left unfinished: {left}"
+            : $"the time ran out, and left unfinished: {left}; give a larger --budget";
         Assert.That(
-            CampaignPolicy.Objections(context.Runs.WithComparisons(context.Folder)).Select(one => one.Reason),
-            Has.One.EqualTo(
-                "the stage \"answers\" was given up after 0 s, while waiting for the end of \"cluster 3\""));
+            CampaignPolicy.Objections(runner.Runs.WithComparisons(runner.Folder)).Select(one => one.Reason)
+                .Where(text => text.Contains("unfinished", StringComparison.Ordinal)),
+            Is.EqualTo(left is "" ? [] : (string[])[reason]));
+    }
+
+    [Test]
+    public async Task A_campaign_that_is_killed_is_not_valid()
+    {
+        using var folder = new TestFolder();
+        OverdueStages? meanwhile = null;
+
+        await RunAsync(CreateOrder("gate"), folder, new Scripted("cost", _ =>
+        {
+            meanwhile = OverdueStages.Read(folder.Path);
+            return Task.CompletedTask;
+        }));
+
+        Assert.That((meanwhile is null, OverdueStages.Read(folder.Path) is null), Is.EqualTo((false, true)));
     }
 
     [Test]
     public async Task The_runs_start_beside_the_answers_and_the_cost_after_both()
     {
         using var folder = new TestFolder();
-        var (events, began) = (new List<string>(), new TaskCompletionSource());
+        var (events, ran) = (new List<string>(), new TaskCompletionSource());
 
         await RunAsync(
-            CreateOrder("pull-request") with { Jobs = 3 },
+            CreateOrder("pull-request"),
             folder,
-            new Scripted("answers", _ => NoteAfterAsync(began.Task, "answers")),
-            new Scripted("runs", context =>
+            new Scripted("answers", _ => NoteAfterAsync(ran.Task, "answers")),
+            new Scripted("runs", async _ =>
             {
-                began.SetResult();
-                return NoteAfterAsync(context.Earlier, "runs");
+                await NoteAfterAsync(Task.CompletedTask, "runs");
+                ran.SetResult();
             }),
             new Scripted("cost", _ => NoteAfterAsync(Task.CompletedTask, "cost")));
 
-        Assert.That(events, Is.EqualTo(["answers", "runs", "cost"]));
+        Assert.That(events, Is.EqualTo(["runs", "answers", "cost"]));
 
         async Task NoteAfterAsync(Task awaited, string name)
         {
@@ -140,51 +161,20 @@ internal sealed class CampaignStagesTests
         }
     }
 
-    [TestCase(true)]
-    [TestCase(false)]
-    public async Task The_peak_of_the_answers_ends_when_they_say_so_or_else_with_them(bool saysSo)
-    {
-        using var folder = new TestFolder();
-        var seen = new TaskCompletionSource<bool>();
-
-        await RunAsync(
-            CreateOrder("pull-request") with { Jobs = 3 },
-            folder,
-            new Scripted("answers", context => saysSo && context.Peak.TrySetResult() ? seen.Task : Task.CompletedTask),
-            new Scripted("runs", async context =>
-            {
-                await context.EarlierPeak;
-                seen.SetResult(context.Earlier.IsCompleted);
-            }));
-
-        Assert.That(await seen.Task, Is.Not.EqualTo(saysSo));
-    }
-
     [Test]
     public async Task With_fail_fast_a_failure_ends_the_stage_beside_it()
     {
         using var folder = new TestFolder();
 
         await RunAsync(
-            CreateOrder("pull-request") with { Jobs = 3, FailsFast = true },
+            CreateOrder("pull-request") with { FailsFast = true },
             folder,
-            new Scripted("answers", context => Task.WhenAny(Task.Delay(Timeout.Infinite, context.Stop))),
+            new Scripted("answers", context => Task.Delay(Timeout.Infinite, context.Stop)),
             new Scripted("runs", new Failing("", false).RunAsync),
             new Scripted("cost", _ => throw new InvalidOperationException()));
 
         Assert.That(SkippedStages.Read(folder.Path)!.Names, Is.EqualTo(["cost"]));
-    }
-
-    [TestCase("pull-request --jobs 3", true)]
-    [TestCase("pull-request --jobs 1", false)]
-    [TestCase("pull-request --jobs 3 --budget 2m", false)]
-    [TestCase("gate --jobs 3", false)]
-    public async Task Runs_start_beside_answers_only_if_those_cover_no_less_for_it(string words, bool isBeside)
-    {
-        const string beside = "runs ([0-9.]+ min more|at the same time),";
-        var plan = await PlanAsync([.. words.Split(' '), "--against", "/bin/false"]);
-
-        Assert.That(plan, isBeside ? Does.Match(beside) : Does.Not.Match(beside));
+        Assert.That(OverdueStages.Read(folder.Path), Is.Null);
     }
 
     [Test]
@@ -194,50 +184,25 @@ internal sealed class CampaignStagesTests
         var order = CreateOrder("pull-request") with { Jobs = 2 };
         ICampaignStage[] stages = [new Scripted("answers"), new Scripted("runs")];
 
-        new StageTimes(order, stages, folder.Path).Keep([Took("answers", 200), Took("runs", 200)]);
-        Assert.That(Expect(order), Is.EqualTo([200, 200]));
+        new StageTimes(order, stages, folder.Path).Keep(TimeSpan.FromSeconds(400));
+        Assert.That(Expect(order), Is.EqualTo(400).Within(0.01));
 
         File.WriteAllText(folder.At("answers"), "");
-        Assert.That(Expect(order), Is.EqualTo([150, 225]).Within(0.01));
+        Assert.That(Expect(order), Is.InRange(200, 350));
 
-        new StageTimes(order, stages, folder.Path).Keep([Took("answers", 90), Took("runs", 255)]);
-        Assert.That(Expect(order), Is.EqualTo([120, 240]).Within(0.01));
-        Assert.That(Expect(order with { Jobs = 1 }), Is.EqualTo([45, 60]).Within(0.01));
+        new StageTimes(order, stages, folder.Path).Keep(TimeSpan.FromSeconds(100));
+        Assert.That(Expect(order), Is.EqualTo(100).Within(0.01));
+        Assert.That(Expect(order with { Jobs = 1 }), Is.LessThan(90));
+        Assert.That(Expect(order with { Budget = TimeSpan.FromSeconds(50) }), Is.EqualTo(50).Within(1));
 
-        new StageTimes(order with { Jobs = 3 }, stages, folder.Path).Keep([Took("answers", 300), Took("runs", 0)]);
-        Assert.That(Expect(order with { Jobs = 3 }), Is.EqualTo([300, 0]).Within(0.01));
-
-        IEnumerable<double> Expect(CampaignOrder next) =>
-            new StageTimes(next, stages, folder.Path).Expect([]).Select(stage => stage.Time.TotalSeconds);
-
-        static StageTime Took(string name, int seconds) => new(name, TimeSpan.FromSeconds(seconds), name == "runs");
+        double Expect(CampaignOrder next) =>
+            StageTimes.Sum(new StageTimes(next, stages, folder.Path).Expect([])).TotalSeconds;
     }
 
     [Test]
-    public void The_budget_does_not_count_the_time_beside_another_stage()
-    {
-        var (time, answers) = (new FakeTimeProvider(), new TaskCompletionSource());
-        var order = CreateOrder("pull-request") with { Budget = TimeSpan.FromMinutes(10) };
-        var budget = new RunBudget(order, [], time, answers.Task);
-
-        time.Advance(TimeSpan.FromMinutes(20));
-        answers.SetResult();
-        time.Advance(TimeSpan.FromMinutes(1));
-
-        Assert.That(budget.FindLeft().TotalMinutes, Is.EqualTo(9));
-    }
-
-    [Test]
-    public async Task A_nightly_announces_the_time_of_all_its_stages() => Assert.That(
+    public async Task A_nightly_announces_its_budget_for_all_its_stages() => Assert.That(
         await PlanAsync("nightly", "--generator", "classic", "--no-scenarios", "--budget", "30m"),
-        Does.Contain("about 45 min in all")
-            .And.Contain("time: lives 5 min, answers 8 min, runs 30 min, request files only if needed, cost 1.7"));
-
-    [TestCase("pull-request --against /bin/false", "time: answers 7 min,")]
-    [TestCase("nightly --generator classic --budget 10m", "time: lives 5 min,")]
-    [TestCase("nightly --generator classic --budget 1h", "time: lives 6 min,")]
-    public async Task The_announced_time_includes_guard_cases_that_overrun(string words, string time) =>
-        Assert.That(await PlanAsync(words.Split(' ')), Does.Contain(time));
+        Does.Contain("about 30 min in all, and at most 30 min"));
 
     [Test]
     public void Rounds_and_earlier_sessions_share_one_budget()
@@ -246,15 +211,15 @@ internal sealed class CampaignStagesTests
         var order = CreateOrder("nightly") with
         {
             Campaign = new("nightly", IsComplete: false, []) { FillsBudget = true },
-            Budget = TimeSpan.FromMinutes(40),
             Jobs = 3,
         };
-        var budget = new RunBudget(order, [new("earlier", Seconds: 360, Folder: null, Error: null)], time);
+        CampaignEntry[] earlier = [new("earlier", Seconds: 360, Folder: null, Error: null)];
+        var budget = new RunBudget(order, earlier, TimeSpan.FromMinutes(40), time);
 
         time.Advance(TimeSpan.FromMinutes(9));
 
-        TimeSpan[] left = [budget.FindLeft(0.25), budget.FindLeft(), budget.FindTimeToDeadline()];
-        Assert.That(left.Select(one => one.TotalMinutes), Is.EqualTo([0, 29, 33]));
+        TimeSpan[] left = [budget.FindLeft(0.25), budget.FindLeft(), budget.UntilEnd];
+        Assert.That(left.Select(one => one.TotalMinutes), Is.EqualTo([0, 27, 29]));
     }
 
     private static CampaignOrder CreateOrder(string name) => new()
@@ -273,8 +238,15 @@ internal sealed class CampaignStagesTests
         CampaignOrder order, TestFolder folder, params ICampaignStage[] stages)
     {
         using var signals = new Signals(CancellationToken.None);
+        using var queue = FakeMachine.OpenQueue();
+        return await RunAsync(order, folder, queue, signals, stages);
+    }
+
+    private static async Task<StageRunner> RunAsync(
+        CampaignOrder order, TestFolder folder, WorkQueue queue, Signals signals, ICampaignStage[] stages)
+    {
         using var journal = new Journal<CampaignEntry>(folder.At("runs.jsonl"));
-        using var runner = new StageRunner(order, new(folder.Path, IsResumed: false), TextWriter.Null, signals)
+        using var runner = new StageRunner(order, new(folder.Path, IsResumed: false), queue, TextWriter.Null, signals)
         {
             Journal = journal,
             Runs = new(order.Campaign, []),
@@ -291,19 +263,6 @@ internal sealed class CampaignStagesTests
         Assert.That(run.Code, Is.Zero, run.Error);
         Assert.That(Directory.GetFileSystemEntries(folder.Path), Is.Empty);
         return run.Output;
-    }
-
-    private sealed class Hanging : ICampaignStage
-    {
-        public string Name => "answers";
-
-        public TimeSpan Limit => TimeSpan.Zero;
-
-        public Task RunAsync(StageContext context)
-        {
-            context.Activity = "cluster 3";
-            return Task.Delay(Timeout.Infinite, context.Stop);
-        }
     }
 
     private sealed record Scripted(string Name, Func<StageContext, Task>? Work = null) : ICampaignStage

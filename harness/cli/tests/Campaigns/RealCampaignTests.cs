@@ -34,22 +34,21 @@ internal sealed class RealCampaignTests
     }
 
     [Test]
-    public async Task Accepted_bugs_are_looked_for_in_the_base_with_three_quick_plans_and_its_stored_runs()
+    public async Task Accepted_bugs_are_looked_for_in_the_base_unless_its_stored_runs_show_them()
     {
         using var folder = new TestFolder();
         var result = CampaignMerge.Read([await UnpackAsync("pull-request-19a4c090", folder)], FaultCatalogue.All);
         var passing = BaseStage.SelectAttempts(result);
 
-        var first = AcceptedBugs.Choose(passing, _ => [], [], jobs: 1);
-        var lacking = AcceptedBugs.Choose(passing, _ => [Samples.Clean], [], jobs: 1);
-        var sharing = AcceptedBugs.Choose(passing, _ => [], passing.Select(run => Read(run.Attempt)), jobs: 1);
+        var first = AcceptedBugs.Choose(passing, _ => [], []);
+        var lacking = AcceptedBugs.Choose(passing, _ => [Samples.Clean], []);
+        var sharing = AcceptedBugs.Choose(passing, _ => [], passing.Select(run => Read(run.Attempt)));
 
         Assert.That(
-            first.Chosen.Select(plan => plan.Key.Split(' ')[0]),
-            Is.EqualTo(["duplicate-forward", "redis-structures", "dense-aws"]));
-        Assert.That(first.Left, Does.Contain("U-43").And.Not.Contain("U-03"));
-        Assert.That(lacking.Chosen.SelectMany(bugs => bugs), Has.One.StartsWith("U-43").And.None.StartsWith("U-39"));
-        Assert.That((lacking.Left.Count, sharing.Chosen.Count, sharing.Left.Count), Is.EqualTo((0, 0, 0)));
+            first.Select(plan => plan.Key.Split(' ')[0]),
+            Is.SupersetOf(["duplicate-forward", "redis-structures", "dense-aws"]));
+        Assert.That(lacking.SelectMany(bugs => bugs), Has.One.StartsWith("U-43").And.None.StartsWith("U-39"));
+        Assert.That(sharing, Is.Empty);
 
         static RunSample Read(CampaignOutcome run) => RunSample.Of(run.Judgement!, [], run.Policy);
     }

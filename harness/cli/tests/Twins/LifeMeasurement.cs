@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Workloads.Lives;
 
@@ -43,14 +44,15 @@ internal sealed class LifeMeasurement
     {
         using var disks = TemporaryFolder.Create("lives");
         using var end = new CancellationTokenSource();
-        var lanes = CreateLanes(disks.Path);
+        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, disks.Path, TextWriter.Null, end.Token);
+        await using var lanes = new LifeLanes(
+            queue, lane => new(null, LiveLifeTests.CreateRunner($"{disks.Path}/{lane}")), builds: 1);
         var comparison = new LifeComparison(lanes, new([], []), TimeProvider.System) { Budget = TimeSpan.FromHours(1) };
         var running = comparison.RunAsync(new("expected", "actual", 1), end.Token);
 
         var (few, many) = (await SampleAsync(FewSteps), await SampleAsync(10 * FewSteps));
         await end.CancelAsync();
-        await ((Task)running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await Task.WhenAll(lanes.Select(lane => lane.DisposeAsync().AsTask()));
+        await running;
 
         Assert.That(many.Steps, Is.GreaterThanOrEqualTo(10 * FewSteps));
         await TestContext.Progress.WriteLineAsync(
@@ -59,11 +61,11 @@ internal sealed class LifeMeasurement
 
         async Task<(int Steps, TimeSpan Cpu, long Bytes)> SampleAsync(int steps)
         {
-            while (comparison.Steps < steps && !running.IsCompleted)
+            while (comparison.Coverage.Steps < steps && !running.IsCompleted)
                 await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, end.Token);
             var cpu = Environment.CpuUsage.TotalTime;
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-            return (comparison.Steps, cpu, Environment.WorkingSet);
+            return (comparison.Coverage.Steps, cpu, Environment.WorkingSet);
         }
     }
 

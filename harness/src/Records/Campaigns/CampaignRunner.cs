@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -11,7 +12,11 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// usual cause.
 /// </summary>
 /// <param name="carryOut">Executes and checks one run.</param>
-internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<JudgedRun>> carryOut, Journal<CampaignEntry> journal, ICampaignObserver observer, TimeProvider time)
+internal sealed class CampaignRunner(
+    Func<CampaignRun, CancellationToken, Task<JudgedRun>> carryOut,
+    Journal<CampaignEntry> journal,
+    ICampaignObserver observer,
+    WorkQueue queue)
 {
     private const int MaxAttempts = 2;
 
@@ -20,27 +25,17 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
     /// </summary>
     private const int MaxFailures = 3;
 
-    /// <summary>The fraction by which a late run may exceed the time budget.</summary>
-    internal const double Grace = 0.1;
-
     private readonly CampaignTimes _times = new();
     private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
 
-    /// <summary>The maximum number of concurrent runs. Retries of inconclusive runs execute alone.</summary>
+    /// <summary>The most runs at a time, however many the queue would admit.</summary>
     public int Jobs { get; init; } = 1;
 
-    /// <summary>
-    /// The end of other work on this machine. Until then the budget does not count, and no run is repeated.
-    /// </summary>
-    internal Task Earlier { get; init; } = Task.CompletedTask;
+    /// <summary>The time beyond the budget in which an undecided run may still be repeated.</summary>
+    internal TimeSpan Grace { get; init; }
 
-    /// <summary>
-    /// The end of that work's busy part. Until then the shortest runs go first, <see cref="JobsBeside"/> at a time.
-    /// They add the least load, and fail the soonest.
-    /// </summary>
-    internal Task EarlierPeak { get => field ?? Earlier; init; }
-
-    internal int JobsBeside { get; init; }
+    /// <summary>Whether one job takes the shortest runs, which fail the soonest.</summary>
+    internal bool FailsEarly { get; init; }
 
     /// <summary>Whether an undecided run gets a second attempt.</summary>
     internal Func<bool> Retries { get; init; } = () => true;
@@ -48,55 +43,36 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
     /// <summary>Returns the part of the budget that later stages need for the runs so far.</summary>
     internal Func<IEnumerable<CampaignOutcome>, TimeSpan> Reserve { get; init; } = _ => TimeSpan.Zero;
 
-    /// <summary>
-    /// Whether the caller shares one budget among several calls. It then passes only the time that is left, and gives
-    /// each run a deadline.
-    /// </summary>
-    internal bool SharesBudget { get; init; }
-
     /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
     internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
 
-    /// <summary>Runs the campaign until it completes, exhausts its budget, or is cancelled.</summary>
+    /// <summary>Starts runs while they are expected to end within the budget, and until it is cancelled.</summary>
     public async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {
         var outcomes = Recorded(campaign);
-        var begun = outcomes.Select(outcome => outcome.Run.Id).ToHashSet(StringComparer.Ordinal);
-        var began = time.GetTimestamp();
-        var isLimited = budget != Timeout.InfiniteTimeSpan;
-        var grace = isLimited ? budget * Grace : TimeSpan.Zero;
-        if (isLimited && campaign.FillsBudget && !SharesBudget)
-            budget = Remaining(budget, outcomes);
-        using var late = new CancellationTokenSource(SharesBudget ? Timeout.InfiniteTimeSpan : budget + grace, time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
+        var (began, isLimited) = (queue.Time.GetTimestamp(), budget != Timeout.InfiniteTimeSpan);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, queue.End);
         var running = new Dictionary<Task<CampaignOutcome?>, CampaignRun>();
-        var isBeside = !Earlier.IsCompleted;
         try
         {
             while (true)
             {
-                if (isBeside)
-                    (began, isBeside) = (time.GetTimestamp(), !Earlier.IsCompleted);
-                var left = isLimited ? budget - time.GetElapsedTime(began) - Reserve(outcomes) : TimeSpan.MaxValue;
-                var isPeak = isBeside && !EarlierPeak.IsCompleted;
-                var hasRoom = running.Count < (isPeak ? Math.Min(Jobs - 1, JobsBeside) : Jobs)
-                    && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
-                var run = !hasRoom ? null
-                    : isBeside ? NextBeside(campaign.Runs.Where(one => !begun.Contains(one.Id)), left, isPeak)
-                    : Next(campaign, outcomes, [.. running.Values], left, grace);
-                if (run is not null)
+                var spent = queue.Time.GetElapsedTime(began) + Reserve(outcomes);
+                var left = isLimited ? budget - spent : TimeSpan.MaxValue - Grace;
+                var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
+                if (hasRoom && Next(campaign, outcomes, [.. running.Values], left) is { } run)
                 {
-                    begun.Add(run.Id);
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
-                    running.Add(Task.Run(() => TryAsync(run, end.Token), CancellationToken.None), run);
+                    var item = WorkItem.OfRun(run.Plan, ChooseLine(campaign, run, outcomes));
+                    running.Add(Task.Run(() => TryAsync(run, item, end.Token), CancellationToken.None), run);
                     continue;
                 }
 
-                if (running.Count == 0 && !isBeside)
-                    return new CampaignResult(WithoutSpareRuns(campaign, begun), [.. outcomes]);
-                var awaited = isPeak ? EarlierPeak : Earlier;
-                var next = await Task.WhenAny(isBeside ? running.Keys.Append(awaited) : running.Keys);
-                if (next is Task<CampaignOutcome?> ended && running.Remove(ended) && await ended is { } outcome)
+                if (running.Count == 0)
+                    return new CampaignResult(WithoutSpareRuns(campaign, outcomes), [.. outcomes]);
+                var ended = await Task.WhenAny(running.Keys);
+                running.Remove(ended);
+                if (await ended is { } outcome)
                     Record(ApplyCampaignPolicy(campaign, outcome), outcomes);
             }
         }
@@ -108,13 +84,19 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
         }
     }
 
-    private static Campaign WithoutSpareRuns(Campaign campaign, HashSet<string> begun) => campaign.FillsBudget
-        ? campaign with { Runs = campaign.Runs.RemoveAll(run => !begun.Contains(run.Id)) }
+    private static Campaign WithoutSpareRuns(Campaign campaign, List<CampaignOutcome> outcomes) => campaign.FillsBudget
+        ? campaign with { Runs = campaign.Runs.RemoveAll(run => !outcomes.Exists(one => one.Run.Id == run.Id)) }
         : campaign;
 
-    /// <summary>Returns the budget that remains after the runs recorded before resuming.</summary>
-    private TimeSpan Remaining(TimeSpan budget, List<CampaignOutcome> recorded) =>
-        TimeSpan.FromSeconds(Math.Max(0, budget.TotalSeconds - (recorded.Sum(run => run.Entry.Seconds) / Jobs)));
+    /// <summary>Load may be what left a run undecided. Only a night has no time to wait for all other work.</summary>
+    private static WorkKind ChooseLine(Campaign campaign, CampaignRun run, List<CampaignOutcome> outcomes) =>
+        (outcomes.Exists(one => one.Run.Id == run.Id && one.Verdict == Verdict.Unknown), campaign.FillsBudget) switch
+        {
+            (true, true) => WorkKind.Replay,
+            (true, false) => WorkKind.Alone,
+            (false, true) => WorkKind.Spare,
+            (false, false) => WorkKind.Run,
+        };
 
     private static CampaignOutcome ApplyCampaignPolicy(Campaign campaign, CampaignOutcome outcome) =>
         outcome with { AcceptsKnown = campaign.AcceptsKnown, KnownIssues = campaign.KnownIssues, Waivers = campaign.Waivers };
@@ -130,14 +112,9 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
         observer.Ended(outcome);
     }
 
-    private CampaignRun? NextBeside(IEnumerable<CampaignRun> runs, TimeSpan left, bool isPeak) => runs
-        .Where(run => _times.Expect(run.Plan) <= left)
-        .MinBy(run => isPeak ? _times.Expect(run.Plan) : -_times.Expect(run.Plan));
-
     /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
     private CampaignRun? Next(
-        Campaign campaign, List<CampaignOutcome> outcomes, List<CampaignRun> running, TimeSpan left,
-        TimeSpan grace)
+        Campaign campaign, List<CampaignOutcome> outcomes, List<CampaignRun> running, TimeSpan left)
     {
         var attempts = CampaignPolicy.AddDecidedElsewhere(campaign, [.. outcomes])
             .ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
@@ -153,7 +130,7 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
             .Where(run =>
                 attempts[run.Id].Count() < (Retries() ? MaxAttempts : 1))
             .Where(run => attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
-            .Where(run => _times.Expect(run.Plan) <= (NeedsQuiet(run) ? left + grace : left))
+            .Where(run => _times.Expect(run.Plan) <= (NeedsQuiet(run) ? left + Grace : left))
             .ToList();
         if (campaign.FillsBudget)
         {
@@ -167,6 +144,10 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
                 NightOrder.UntestedFirst(candidates, outcomes, running), spent, ReportFrequentCauses(campaign, outcomes));
         }
 
+        var shortest = candidates.Where(run => !attempts[run.Id].Any()).MinBy(run => _times.Expect(run.Plan));
+        if (FailsEarly && shortest is not null
+            && running.TrueForAll(other => _times.Expect(other.Plan) > _times.Expect(shortest.Plan)))
+            return shortest;
         var next = candidates
             .OrderBy(run => attempts[run.Id].Count())
             .ThenBy(NeedsQuiet)
@@ -197,11 +178,13 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
     }
 
     /// <summary>Executes a run, converting an exception to a failed outcome. Returns null if cancelled.</summary>
-    private async Task<CampaignOutcome?> TryAsync(CampaignRun run, CancellationToken end)
+    private async Task<CampaignOutcome?> TryAsync(CampaignRun run, WorkItem item, CancellationToken end)
     {
-        var began = time.GetTimestamp();
+        var (time, began) = (queue.Time, queue.Time.GetTimestamp());
         try
         {
+            using var admission = await queue.EnterAsync(item, end);
+            began = time.GetTimestamp();
             var judged = await carryOut(run, end);
             var took = time.GetElapsedTime(began);
             if (judged.Verdict.Verdict == Verdict.Valid)
@@ -213,7 +196,7 @@ internal sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<J
             var entry = new CampaignEntry(run.Id, time.GetElapsedTime(began).TotalSeconds, late.Folder, late.Message);
             return new CampaignOutcome(run, entry with { GivenUp = true }, Judgement: null);
         }
-        catch (OperationCanceledException) when (end.IsCancellationRequested)
+        catch (OperationCanceledException) when (end.IsCancellationRequested || queue.End.IsCancellationRequested)
         {
             return null;
         }

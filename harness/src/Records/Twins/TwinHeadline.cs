@@ -46,7 +46,9 @@ internal static class TwinHeadline
         {
             null when report.Protocols is [{ Name: "lives" }] => $"{report.Equal} steps show nothing new",
             null => $"{subject} changes none of {report.Equal} answers",
-            _ when bugs == 0 && reviews > 0 => $"{CountReviews(reviews)}, and no invariant is broken",
+            _ when bugs == 0 && reviews > 0 => report.Doubts.IsEmpty
+                ? $"{CountReviews(reviews)}, and no invariant is broken"
+                : $"{CountReviews(reviews)}, and more may be wrong: {string.Join("; ", report.Doubts)}",
             { Returns: { } id } first => $"{id} is back: {first.Cause}{more}",
             { IsOfLife: true } first when bugs > 0 => $"{first.Cause}{more}",
             { SharedExit: not null } first => $"both sides have a bug: {first.Cause}{more}",

@@ -4,6 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -15,13 +17,19 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
     private readonly List<string> _events = [];
     private readonly Channel<string> _ended = Channel.CreateUnbounded<string>();
     private readonly ConcurrentDictionary<string, Channel<Verdict>> _verdicts = new(StringComparer.Ordinal);
+    private readonly WorkQueue _queue = FakeMachine.OpenQueue();
+    private Action? _began;
 
-    public void Dispose() => _folder.Dispose();
+    public void Dispose()
+    {
+        _queue.Dispose();
+        _folder.Dispose();
+    }
 
     [Test]
     public async Task A_free_job_takes_the_longest_run_that_is_left()
     {
-        var running = RunAsync(CancellationToken.None);
+        var running = RunAsync(failsEarly: false, CancellationToken.None);
 
         await EndAsync(("b", Verdict.Valid), ("c", Verdict.Invalid), ("a", Verdict.Valid));
 
@@ -32,7 +40,7 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
     [Test]
     public async Task Undecided_runs_are_repeated_alone_after_all_first_attempts()
     {
-        var running = RunAsync(CancellationToken.None);
+        var running = RunAsync(failsEarly: false, CancellationToken.None);
 
         await EndAsync(("a", Verdict.Unknown), ("b", Verdict.Unknown), ("c", Verdict.Valid));
         await EndAsync(("a", Verdict.Valid), ("b", Verdict.Valid));
@@ -42,54 +50,37 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task Beside_other_work_the_shortest_runs_go_one_at_a_time_and_repeats_wait()
+    public async Task In_a_pull_request_one_job_takes_the_shortest_run()
     {
-        var other = new TaskCompletionSource();
-        var running = RunAsync(other.Task, CancellationToken.None);
+        var running = RunAsync(failsEarly: true, CancellationToken.None);
 
-        await EndAsync(("c", Verdict.Unknown), ("b", Verdict.Valid), ("a", Verdict.Valid));
-        await VerdictsOf("c").Writer.WriteAsync(Verdict.Valid);
-        _events.Add("alone");
-        other.SetResult();
+        await EndAsync(("c", Verdict.Valid), ("b", Verdict.Valid), ("a", Verdict.Valid));
 
-        Assert.That((await running).Verdict, Is.EqualTo(Verdict.Valid));
-        Assert.That(_events, Is.EqualTo(["+c", "-c", "+b", "-b", "+a", "-a", "alone", "+c", "-c"]));
+        await running;
+        Assert.That(_events, Is.EqualTo(["+c", "+a", "-c", "+b", "-b", "-a"]));
     }
 
     [Test]
-    public async Task When_the_other_work_ends_the_free_job_starts_at_once()
+    public async Task The_repeat_of_an_undecided_run_waits_for_all_other_work()
     {
-        var other = new TaskCompletionSource();
-        var running = RunAsync(other.Task, CancellationToken.None);
+        var other = await _queue.EnterAsync(new(WorkKind.Life, Nodes: 1, Cores: 0), CancellationToken.None);
+        var running = RunAsync(failsEarly: false, CancellationToken.None);
 
-        other.SetResult();
-        await EndAsync(("a", Verdict.Valid), ("b", Verdict.Valid), ("c", Verdict.Valid));
+        var isAlone = false;
+        _began = () => isAlone = _queue.Items == 1;
+        await EndAsync(("a", Verdict.Unknown), ("b", Verdict.Valid), ("c", Verdict.Valid));
+        await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
+        other.Dispose();
+        await EndAsync(("a", Verdict.Valid));
 
-        await running;
-        Assert.That(_events, Is.EqualTo(["+c", "+a", "-a", "+b", "-b", "-c"]));
-    }
-
-    [Test]
-    public async Task After_the_peak_of_other_work_the_free_job_takes_the_longest_run_and_repeats_still_wait()
-    {
-        var (other, peak) = (new TaskCompletionSource(), new TaskCompletionSource());
-        var running = RunAsync(other.Task, peak.Task, CancellationToken.None);
-
-        peak.SetResult();
-        await EndAsync(("a", Verdict.Valid), ("b", Verdict.Valid), ("c", Verdict.Unknown));
-        await VerdictsOf("c").Writer.WriteAsync(Verdict.Valid);
-        _events.Add("alone");
-        other.SetResult();
-
-        await running;
-        Assert.That(_events, Is.EqualTo(["+c", "+a", "-a", "+b", "-b", "-c", "alone", "+c", "-c"]));
+        Assert.That(((await running).Verdict, isAlone), Is.EqualTo((Verdict.Valid, true)));
     }
 
     [Test]
     public async Task A_stop_abandons_every_running_run_and_keeps_the_finished_ones()
     {
         using var stop = new CancellationTokenSource();
-        var running = RunAsync(stop.Token);
+        var running = RunAsync(failsEarly: false, stop.Token);
         await EndAsync(("b", Verdict.Valid));
 
         await stop.CancelAsync();
@@ -117,28 +108,22 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
         }
     }
 
-    private Task<CampaignResult> RunAsync(CancellationToken stop) => RunAsync(Task.CompletedTask, stop);
-
-    private Task<CampaignResult> RunAsync(Task earlier, CancellationToken stop) => RunAsync(earlier, earlier, stop);
-
-    private async Task<CampaignResult> RunAsync(Task earlier, Task peak, CancellationToken stop)
+    private async Task<CampaignResult> RunAsync(bool failsEarly, CancellationToken stop)
     {
         var campaign = new Campaign(
             "gate",
             IsComplete: true,
             [CampaignSample.Run("c", 10), CampaignSample.Run("a", 30), CampaignSample.Run("b", 20)]);
         using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
-        var runner = new CampaignRunner(CarryOutAsync, journal, this, new ManualTime())
-        {
-            Jobs = 2,
-            JobsBeside = 1,
-            Earlier = earlier,
-            EarlierPeak = peak,
-        };
+        var runner = new CampaignRunner(CarryOutAsync, journal, this, _queue) { Jobs = 2, FailsEarly = failsEarly };
         return await runner.RunAsync(campaign, Timeout.InfiniteTimeSpan, stop);
     }
 
-    private async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end) => new(
-        new RunFolder(_folder.At(run.Name)),
-        CampaignSample.Judgement(await VerdictsOf(run.Name).Reader.ReadAsync(end)));
+    private async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
+    {
+        _began?.Invoke();
+        return new(
+            new RunFolder(_folder.At(run.Name)),
+            CampaignSample.Judgement(await VerdictsOf(run.Name).Reader.ReadAsync(end)));
+    }
 }

@@ -4,6 +4,8 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -17,9 +19,16 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     /// <summary>What becomes of each run; the rest is valid.</summary>
     private readonly Dictionary<string, Queue<Func<RunVerdict>>> _answers = [];
 
+    private readonly WorkQueue _queue;
     private double _slowness = 1;
 
-    public void Dispose() => _folder.Dispose();
+    public CampaignRunnerTests() => _queue = FakeMachine.OpenQueue(_time);
+
+    public void Dispose()
+    {
+        _queue.Dispose();
+        _folder.Dispose();
+    }
 
     [Test]
     public async Task The_longest_runs_come_first()
@@ -55,7 +64,7 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
         var night = new Campaign("nightly", IsComplete: false, [CampaignSample.Run("a", 30), CampaignSample.Run("b")]);
         using (var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl")))
         {
-            var runner = new CampaignRunner(CarryOutAsync, journal, this, _time);
+            var runner = new CampaignRunner(CarryOutAsync, journal, this, _queue);
             await runner.RunAsync(night, Timeout.InfiniteTimeSpan, CancellationToken.None);
             var result = await runner.RunAsync(night, Timeout.InfiniteTimeSpan, CancellationToken.None);
 
@@ -227,15 +236,30 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task A_nightly_repeats_an_undecided_run_at_once_and_gets_no_new_budget_on_resume()
+    public async Task A_nightly_repeats_an_undecided_run_at_once_and_keeps_its_runs_on_resume()
     {
         Answer("g1", () => CampaignSample.Judgement(Verdict.Unknown));
 
         await RunAsync(Night(), TimeSpan.FromSeconds(135), CancellationToken.None);
-        var resumed = await RunAsync(Night(), TimeSpan.FromSeconds(135), CancellationToken.None);
+        var resumed = await RunAsync(Night(), TimeSpan.Zero, CancellationToken.None);
 
         Assert.That(_begun, Is.EqualTo(["g1", "g1", "s1"]));
         Assert.That((resumed.Campaign.Runs.Length, resumed.Verdict), Is.EqualTo((2, Verdict.Valid)));
+    }
+
+    [Test]
+    public async Task A_nightly_does_not_need_the_run_that_its_end_cuts_short()
+    {
+        using var end = new CancellationTokenSource();
+        Answer("s1", () =>
+        {
+            end.Cancel();
+            throw new OperationCanceledException(end.Token);
+        });
+
+        var result = await RunAsync(Night(), TimeSpan.FromHours(1), end.Token);
+
+        Assert.That(result.Campaign.Runs.Select(run => run.Name), Is.EqualTo(["g1"]));
     }
 
     [TestCase(true, ExpectedResult = "a b a")]
@@ -246,7 +270,7 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
         var campaign = new Campaign("gate", IsComplete: true, [CampaignSample.Run("a", 30), CampaignSample.Run("b")]);
         using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
 
-        await new CampaignRunner(CarryOutAsync, journal, this, _time) { Retries = () => retries }
+        await new CampaignRunner(CarryOutAsync, journal, this, _queue) { Retries = () => retries }
             .RunAsync(campaign, Timeout.InfiniteTimeSpan, CancellationToken.None);
 
         return string.Join(' ', _begun);
@@ -272,7 +296,7 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     private async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {
         using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
-        return await new CampaignRunner(CarryOutAsync, journal, this, _time).RunAsync(campaign, budget, stop);
+        return await new CampaignRunner(CarryOutAsync, journal, this, _queue).RunAsync(campaign, budget, stop);
     }
 
     private async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)

@@ -32,7 +32,7 @@ internal sealed class AgainstOptions
 
     private readonly Option<string?> _budget = new("--against-budget")
     {
-        Description = "Time limit for the extra runs on an earlier build, such as 90s or 1h. "
+        Description = "Time limit for the extra runs on an earlier build, such as 90s or 1h, within --budget. "
             + "[default: 30m for --against; none with --repeat]",
     };
 
@@ -52,12 +52,10 @@ internal sealed class AgainstOptions
         Read(parsed, _base, drivers, repeats ? Timeout.InfiniteTimeSpan : DefaultBudget);
 
     /// <summary>Returns a campaign's base or its last good build. It has at most one of them.</summary>
-    /// <param name="budget">The budget of its runs.</param>
     /// <exception cref="BadInputException">Both are given, or an option is wrong.</exception>
-    public (BaseBuild? Against, BaseBuild? LastGood) Read(
-        ParseResult parsed, IReadOnlyList<Driver> drivers, TimeSpan budget) =>
+    public (BaseBuild? Against, BaseBuild? LastGood) ReadBoth(ParseResult parsed, IReadOnlyList<Driver> drivers) =>
         parsed.GetValue(_lastGood) is null ? (Read(parsed, drivers, repeats: false), null)
-        : parsed.GetValue(_base) is null ? (null, Read(parsed, _lastGood, drivers, SortingTime.FindOvertime(budget)))
+        : parsed.GetValue(_base) is null ? (null, Read(parsed, _lastGood, drivers, Timeout.InfiniteTimeSpan))
         : throw new BadInputException($"{LastGoodOption} and --against both name an earlier build: give only one.");
 
     public static void Check(string name, Driver driver, string option = DriverRequest.AgainstOption)

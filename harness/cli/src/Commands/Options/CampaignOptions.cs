@@ -20,8 +20,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
     private readonly Option<string?> _budget = new("--budget")
     {
-        Description = "Time limit of the runs, such as 90s, 30m or 1h30m. "
-            + "[default: 1h for nightly, 10m30s for pull-request and 5m more with --diff, otherwise none]",
+        Description = "Time limit of the whole command, such as 90s, 30m or 1h30m. [default: 1h for nightly; "
+            + "20m for pull-request, or 40m in containers, and 5m more with --diff; otherwise none]",
     };
 
     private readonly Option<string> _shard = new("--shard")
@@ -39,7 +39,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     private readonly Option<int?> _jobs = new("--jobs")
     {
-        Description = "How many clusters run at the same time. "
+        Description = "The most runs at the same time. Fewer start while the machine is busy. "
             + "[default: for gate, pull-request, crash-sweep, and nightly without shards, three for every two cores, "
             + $"up to {CampaignJobs.MaxByDefault}; otherwise 1]",
     };
@@ -108,9 +108,9 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
         ImmutableArray<CampaignSubject> subjects =
             [.. named.Select(subject => subject with { Setup = setup, Requests = files, Known = known })];
-        var budget = ReadBudget(parsed, kind);
+        var budget = ReadBudget(parsed, kind, named.Any(one => one.Driver.Driver == Driver.Docker));
         var change = parsed.GetValue(_diff) is { } diff ? await SourceChange.ReadAsync(diff, stop) : null;
-        var (against, lastGood) = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], budget);
+        var (against, lastGood) = _against.ReadBoth(parsed, [.. named.Select(one => one.Driver.Driver)]);
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
         validate?.Invoke(order);
@@ -239,9 +239,11 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         };
     }
 
-    private TimeSpan ReadBudget(ParseResult parsed, CampaignKind kind) => parsed.GetValue(_budget) is { } text
-        ? Budget.Parse(text)
-        : kind.Budget + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget);
+    private TimeSpan ReadBudget(ParseResult parsed, CampaignKind kind, bool hasContainers) =>
+        parsed.GetValue(_budget) is { } text
+            ? Budget.Parse(text)
+            : (kind.IsAboutChange && hasContainers ? 2 * kind.Budget : kind.Budget)
+                + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget);
 
     /// <summary>
     /// Returns the default nightly seed, the UTC date as <c>yyyyMMdd000</c>. All shards get the same value, and the

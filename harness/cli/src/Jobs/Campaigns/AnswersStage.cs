@@ -23,8 +23,8 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 
     public TimeSpan Duration => request.ExpectedDuration;
 
-    /// <inheritdoc cref="LifeSession.LeavesRoom"/>
-    public bool LeavesRoom => LifeSession.LeavesRoom(request);
+    /// <inheritdoc cref="TwinRequest.LeavesRoom"/>
+    public bool LeavesRoom => request.LeavesRoom;
 
     /// <summary>
     /// Returns the settings with which the campaign compares two clusters' responses, whichever shard runs the
@@ -41,6 +41,8 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             FindRequests = new ReproFiles(order.KnownIssues).FindRequests,
         });
 
+    public bool MayStartBeside(ICampaignStage earlier) => LeavesRoom && RunsStage.LeavesRoom(earlier);
+
     public bool IsShortenedBy(string baseFolder) =>
         File.Exists(TwinSetup.GetResponseCachePath(request with { BaseFolder = baseFolder }));
 
@@ -52,10 +54,10 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
                 ? kept
                 : await CompareAsync(context);
-        if (context.HasFailedFast && report.Verdict == Verdict.Unknown)
+        if (context.HasFailedFast && report is { Verdict: Verdict.Unknown, HasUnconfirmed: false })
         {
             // A run beside it has failed, so the missing result needs no attention.
-            AnswersResult.Delete(context.Folder.Root);
+            AnswersResult.Delete(LocateFolder(context));
             context.IsSkipped = true;
             return;
         }
@@ -71,52 +73,43 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     private static TwinRequest? Adjust(CampaignOrder order, TwinRequest usual) =>
         (usual.Scope == ComparisonScope.Lives ? order.Kind.Lives : order.Kind.Answers)(order, usual);
 
+    private string LocateFolder(StageContext context) =>
+        Name == LivesResult.Name ? Path.Combine(context.Folder.Root, Name) : context.Folder.Root;
+
     private async Task<TwinReport> CompareAsync(StageContext context)
     {
-        var (order, folder) = (context.Order, context.Folder.Root);
-        if (Name == LivesResult.Name)
-            folder = Directory.CreateDirectory(Path.Combine(folder, Name)).FullName;
-
-        // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
-        var proven = new ProvenFailures(request, folder, context.Output);
-        proven.Report.Write(folder);
+        var (order, folder) = (context.Order, Directory.CreateDirectory(LocateFolder(context)).FullName);
         using var drawing = new CancellationTokenSource();
         drawing.Token.Register(() => context.HasFailed = true);
+        TwinSession? session = null;
         try
         {
             context.Stop.ThrowIfCancellationRequested();
-            await using var progress = context.Announce($"comparing {Name} with the base");
             var stored = request.Base is not null && order.Against is { } against
                 ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, context.Stop))
                 : null;
-            var asked = request with
+            var asked = request with { Node = context.CountPointsOf(request.Node), BaseFolder = stored };
+            session = new(asked with { Proven = Record }, folder, context.Queue, context.Output)
             {
-                Node = context.CountPointsOf(request.Node),
-                BaseFolder = stored,
-                Proven = Record,
-                Warnings = context.Output,
-                Progress = line => context.Activity = line,
-
-                // Requests that fill a fixed time would cover less beside more runs.
-                LivesEnded = request.EndsAtMinimum ? context.Peak.SetResult : null,
+                Details = context.Details,
+                Progress = context.Progress,
             };
-            return await TwinSession.RunAsync(asked, folder, context.Details, context.Stop);
+            return await session.RunAsync(context.Stop);
         }
         catch (Exception failure) when (failure
             is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException
             or DeadlineException)
         {
-            var unfinished = context.Stop.IsCancellationRequested
-                ? proven.Report
-                : proven.Report with { Doubts = [ErrorLine.Of(failure.Message)] };
+            var unfinished = session?.ReportSoFar ?? request.ReportInterruption();
+            if (!context.Stop.IsCancellationRequested)
+                unfinished = unfinished with { Doubts = [ErrorLine.Of(failure.Message)] };
             unfinished.Write(folder);
             return unfinished;
         }
 
-        void Record(TwinDifference failure)
+        void Record(TwinDifference failure, TwinReport report)
         {
-            proven.Add(failure);
-            if (EndsSearch(proven.Report, order))
+            if (EndsSearch(report, order))
                 drawing.CancelAfter(failure.IsProvisional ? DrawingLimit : TimeSpan.Zero);
         }
     }

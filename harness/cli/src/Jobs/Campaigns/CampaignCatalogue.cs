@@ -41,8 +41,8 @@ internal static class CampaignCatalogue
     /// <summary>The duration of a workload-coverage plan, in seconds.</summary>
     private const int WorkloadTimeLimit = 30;
 
-    /// <summary>The default pull-request budget. With a 10 % overrun and cleanup, it totals 12 minutes.</summary>
-    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(630);
+    /// <summary>The default deadline of a pull request. A slow machine without a stored base needs most of it.</summary>
+    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromMinutes(20);
 
     /// <summary>
     /// The extra pull-request budget with <c>--diff</c>, for delays and kills at instrumentation points.

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Estimates a campaign's remaining time on this machine and node.</summary>
+/// <summary>Estimates the time of a campaign's remaining runs on this machine and node.</summary>
 /// <param name="expected">The seconds of each run, by its id.</param>
 internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expected, int jobs)
 {
@@ -26,7 +26,7 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
     /// <summary>Estimates the time of all runs that are left, which the budget limits.</summary>
     public static TimeSpan EstimateRuns(CampaignOrder order, IEnumerable<CampaignEntry> finished)
     {
-        var left = new RunBudget(order, finished, TimeProvider.System).FindLeft();
+        var left = new RunBudget(order, finished, order.Budget, TimeProvider.System).FindLeft();
         var calls = order.Points?.DiskCalls.Length ?? (UsualDiskCalls / order.Shard.Count);
         var needed = order.Kind.SweepsAllPoints ? TimeSpan.FromSeconds(calls * SecondsPerDiskCall / order.Jobs)
             : order.AddsRuns ? left

@@ -1,11 +1,10 @@
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Chooses, validates and records <c>--jobs</c>, the number of concurrent clusters.</summary>
+/// <summary>Chooses, validates and records <c>--jobs</c>, the most runs at a time.</summary>
 internal static class CampaignJobs
 {
     /// <summary>The cap on the default job count, since all clusters fsync to one disk.</summary>
@@ -30,10 +29,6 @@ internal static class CampaignJobs
         File.WriteAllText(path, jobs.ToString(CultureInfo.InvariantCulture));
         return jobs;
     }
-
-    /// <summary>Returns as many of the wanted jobs as this machine has room for.</summary>
-    public static int Fit(int jobs, string store, TextWriter output) => MachineCheck
-        .With(MachineResources.StoreDisk(store)).FitJobs(jobs, MachineCheck.UsualNodes, output.WriteLine);
 
     /// <summary>
     /// Raises the thread pool's minimum, so that checking one run on every core does not starve other clusters' clients

@@ -29,7 +29,7 @@ internal static class CampaignKinds
             AnswersBase = order => order.Against,
             Answers = (order, usual) => usual.Base is null ? null : usual with
             {
-                Duration = Clamp(order.Budget * (order.IsSeparate ? 1 : 0.3), MinAnswers, TwinRequest.MinFullDuration),
+                Duration = TwinRequest.MinFullDuration,
                 EndsWhenSent = true,
                 EndsAtMinimum = !order.IsSeparate && usual.Touched.Count == 0,
             },

@@ -23,7 +23,7 @@ internal sealed record CampaignOrder
 
     public required ImmutableArray<CampaignRun> AllRuns { get; init; }
 
-    /// <summary>The time limit; <see cref="Timeout.InfiniteTimeSpan"/> for none.</summary>
+    /// <summary>The time of the whole command; <see cref="Timeout.InfiniteTimeSpan"/> for none.</summary>
     public required TimeSpan Budget { get; init; }
 
     public required Shard Shard { get; init; }
@@ -39,9 +39,6 @@ internal sealed record CampaignOrder
     public bool ComparesAnswers => Shard.Number == Shard.Count - (IsSeparate ? 1 : 0);
 
     public int Jobs { get; init; } = 1;
-
-    /// <summary>The runs at a time beside a pull request's lives. More would only slow both down.</summary>
-    public int JobsBeside => Kind.IsAboutChange ? Jobs / 2 : 0;
 
     /// <summary>Whether the campaign goes on adding runs while it has time.</summary>
     public bool AddsRuns => Campaign.FillsBudget || Kind.SweepsAllPoints || Change is not null;

@@ -12,21 +12,14 @@ internal static class CampaignPreview
     /// <param name="isStored">Whether the times count on the base's stored answers.</param>
     public static string Summarize(CampaignOrder order, List<StageTime> stages, bool isStored)
     {
-        var total = stages.Sum(stage => stage.Time.TotalMinutes);
+        var total = StageTimes.Sum(stages).TotalMinutes;
         var minutes = (total < 10 ? Math.Ceiling(2 * total) / 2 : Math.Ceiling(total))
             .ToString(CultureInfo.InvariantCulture);
-        var parts = stages.Select(stage => stage switch
-        {
-            { IsBeside: true, Time.TotalMinutes: < 0.1 } => $"{stage.Name} at the same time",
-            { Time.Ticks: 0 } => $"{stage.Name} only if needed",
-            _ => string.Create(CultureInfo.InvariantCulture,
-                $"{stage.Name} {stage.Time.TotalMinutes:0.#} min{(stage.IsBeside ? " more" : "")}"),
-        });
-        var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
+        var jobs = order.Jobs > 1 ? $", up to {order.Jobs} at a time" : "";
         var budget = order.Budget == Timeout.InfiniteTimeSpan
             ? ""
-            : string.Create(CultureInfo.InvariantCulture,
-                $"; the budget for runs is {order.Budget.TotalMinutes:0.#} min");
+            : string.Create(CultureInfo.InvariantCulture, $", and at most {order.Budget.TotalMinutes:0.#} min");
+        var stored = isStored ? "; the base's answers are stored" : "";
         var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
             : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"
             : $"{TextLayout.Count(order.Campaign.Runs.Length, "run")}{jobs}";
@@ -34,8 +27,7 @@ internal static class CampaignPreview
         [
             CampaignQuestion.Of(order.Campaign).Text,
             $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}, about {minutes} min in all{budget}",
-            $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}",
-            $"time: {string.Join(", ", parts)}{(isStored ? "; the base's answers are stored" : "")}",
+            $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}{stored}",
             .. order.Subjects.Select(subject => $"{subject.Driver}"),
         ];
         if (!order.Added.IsEmpty)

@@ -11,19 +11,18 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>Prints one whole line when a run begins and one when it ends, so that runs can overlap.</summary>
 /// <param name="recorded">The attempts before the campaign was resumed.</param>
-internal sealed class CampaignProgress(
-    Campaign campaign, IReadOnlyList<CampaignEntry> recorded, CampaignEstimate estimate, TextWriter output)
+internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<CampaignEntry> recorded, TextWriter output)
     : ICampaignObserver
 {
-    private const int RunsPerEstimate = 10;
-
-    private readonly List<CampaignEntry> _attempts = [.. recorded];
     private readonly HashSet<string> _ended = new(recorded.Select(entry => entry.Id), StringComparer.Ordinal);
 
     /// <summary>Whether to omit the start line of first attempts.</summary>
     public bool IsBrief { get; init; }
 
     public required Action<CampaignOutcome> Failed { get; init; }
+
+    /// <summary>The runs that have ended. Any thread may ask.</summary>
+    public int Done => _ended.Count;
 
     public void Begins(CampaignRun run, int done, TimeSpan expected)
     {
@@ -52,10 +51,6 @@ internal sealed class CampaignProgress(
             output.WriteLine(PrintableText.Of($"   replay: {outcome.Run.Command}"));
             Failed(outcome);
         }
-
-        _attempts.Add(outcome.Entry);
-        if (!campaign.FillsBudget && _attempts.Count % RunsPerEstimate == 0 && _ended.Count < campaign.Runs.Length)
-            Write("left", string.Create(CultureInfo.InvariantCulture, $"about {estimate.MinutesLeft(_attempts)} min"));
     }
 
     public void Steers(string reason) => Write("steer", ErrorLine.Of(reason));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -25,12 +26,14 @@ internal static class CampaignSession
     private const string Stopping = "\nStopping: the running clusters are removed, which takes a few seconds. "
         + "Finished runs are kept, and the same command resumes the campaign.";
 
+    /// <param name="clock">Has run since the start of the command.</param>
     public static async Task<int> RunAsync(
         CampaignOrder order,
         List<ICampaignStage> stages,
         ImmutableArray<Fault> faults,
         TextWriter output,
-        Signals signals)
+        Signals signals,
+        Stopwatch clock)
     {
         // The number of jobs is no part of the identity: a campaign can be resumed with another.
         var identity = await CampaignIdentity.OfAsync(
@@ -66,12 +69,14 @@ internal static class CampaignSession
         if (order.Against is null)
             ComparisonFile.WriteAll(folder.Root, []);
 
-        using var runner = new StageRunner(order, folder, output, signals)
+        output = TextWriter.Synchronized(output);
+        using var queue = MachineQueue.Open(order.Budget, order.Store, output, signals.Stop, clock.Elapsed);
+        using var runner = new StageRunner(order, folder, queue, output, signals)
         {
             Journal = journal,
             Runs = new(campaign, []),
         };
-        var took = await runner.RunAsync(stages, expected);
+        var isFinished = await runner.RunAsync(stages, expected);
         ShardFile.Write(folder, runner.Runs.Campaign, order.Shard, shared);
         var coverage = await CampaignCoverage.WriteAsync(order.Store, campaign, folder, output, signals.Stop);
         if (order.Points is { } targets)
@@ -79,13 +84,17 @@ internal static class CampaignSession
         var result = runner.Runs.WithComparisons(folder) with { CodeCoverage = coverage, Baseline = order.Baseline };
 
         // The folder stays open for resuming after an interruption or while required runs remain.
-        var lacksRuns = result.LacksRuns || (campaign.NeedsEveryRun && result.Final.Any(run => run.Entry.GivenUp));
+        var lacksRuns = result.LacksRuns
+            || (campaign.NeedsEveryRun && (!isFinished || result.Final.Any(run => run.Entry.GivenUp)));
         if (!signals.Stop.IsCancellationRequested && (!lacksRuns || (runner.HasFailed && order.FailsFast)))
         {
             folder.Close();
+            using var late = CancellationTokenSource.CreateLinkedTokenSource(signals.Stop);
+            if (queue.HasDeadline)
+                late.CancelAfter(queue.TimeLeft + (MachineQueue.FindEnding(order.Budget) / 2));
+            CompressPassedRuns(result, output, late.Token);
             if (!folder.IsResumed && result.Verdict == Verdict.Valid)
-                times.Keep(took);
-            CompressPassedRuns(result, output, signals.Stop);
+                times.Keep(clock.Elapsed);
         }
 
         await output.WriteLineAsync();

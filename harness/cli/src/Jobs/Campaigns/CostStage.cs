@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using Elastickv.Jepsen.Cli.Jobs.Costs;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -13,7 +15,10 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
 {
     public string Name => "cost";
 
-    public TimeSpan Duration => request.Duration;
+    public TimeSpan Duration => request.MayEndEarly ? request.Duration / 2 : request.Duration;
+
+    /// <summary>Its clusters must also be started, encrypted and warmed up.</summary>
+    public TimeSpan Reserve => request.Duration + TimeSpan.FromSeconds(30);
 
     public bool IsSkippedAfterFailure => true;
 
@@ -51,8 +56,11 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
         var comparison = new CostComparison(request, context.Details);
         try
         {
-            await context.Output.WriteLineAsync();
-            await using var progress = context.Announce("measuring the cost of the change");
+            using var admission = await context.Queue.EnterAsync(
+                new(WorkKind.Alone, Nodes: 6, Cores: 0) { IsLoaded = true }, stop);
+            await context.Details.WriteLineAsync();
+            var clock = Stopwatch.StartNew();
+            context.Progress.Add(Duration).Measure = () => new(Math.Min(0.9, clock.Elapsed / Duration), "");
             var report = await comparison.RunAsync(folder.Root, stop);
             var archive = order.Archive as SqlArchive ?? new SqliteArchive(new RunStore(order.Store).Archive);
             if (request.Base is null)
@@ -65,7 +73,7 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
         catch (Exception failure) when (
             failure is ClusterException or EngineException or IOException or OperationCanceledException)
         {
-            var reason = stop.IsCancellationRequested ? "the campaign was interrupted" : ErrorLine.Of(failure.Message);
+            var reason = stop.IsCancellationRequested ? context.Queue.Interruption : ErrorLine.Of(failure.Message);
             (request.BeginReport() with { Failure = reason, Suspect = comparison.IsSuspect }).Write(folder.Root);
         }
     }

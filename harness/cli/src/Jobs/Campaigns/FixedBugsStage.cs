@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
@@ -10,6 +11,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -19,10 +21,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal sealed class FixedBugsStage : ICampaignStage
 {
-    /// <summary>
-    /// The number of concurrent clusters. Each is cheap: it has one or two clients and spends much of its time electing
-    /// a leader.
-    /// </summary>
+    /// <summary>The files that are usually sent at a time, and the most with Docker, whose networks are few.</summary>
     private const int Clusters = 4;
 
     private const int SecondsPerBug = 6;
@@ -63,44 +62,52 @@ internal sealed class FixedBugsStage : ICampaignStage
             where file is not null && !results.ContainsKey(issue.Id)
             orderby file.Rounds
             select (Issue: issue, File: file)).ToList();
-        await context.Output.WriteLineAsync($"sending the request files of fixed bugs ({sent.Count})");
-        await using var progress = context.StartProgress();
+        await context.Details.WriteLineAsync($"sending the request files of fixed bugs ({sent.Count})");
         var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
-        await Parallel.ForAsync(0, sent.Count, new ParallelOptions { MaxDegreeOfParallelism = Clusters }, TestAsync);
+        context.Progress.Add(Duration).Measure = () => WorkShare.Of(results.Count, _bugs.Count, "fixed bugs");
+        await Task.WhenAll(Enumerable.Range(0, sent.Count).Select(TestAsync));
         FixedBugs.Write(
             context.Folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
 
-        async ValueTask TestAsync(int at, CancellationToken _)
+        async Task TestAsync(int at)
         {
             var (issue, file) = sent[at];
-            var share = (budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
-            var bug = Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context));
+            var bug = Describe(issue, await SendAsync(issue, file, FindShare, context));
             if (bug.Verdict == Verdict.Unknown && context.HasFailedFast)
                 bug = new FixedBug(issue.Id, "the campaign had already failed");
             lock (_reporting)
             {
                 results[bug.Id] = bug;
-                context.Activity = $"{results.Count} of {_bugs.Count} tested";
                 foreach (var line in context.Stop.IsCancellationRequested ? [] : bug.ListLines().Take(1))
                     (bug.Fails ? context.Output : context.Details).WriteLine($"  {PrintableText.Of(line)}");
             }
 
             context.HasFailed |= bug.Verdict == Verdict.Invalid;
+
+            TimeSpan FindShare() =>
+                ((budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters)) ?? TimeSpan.MaxValue;
         }
     }
 
     /// <summary>Runs a bug's request file on a fresh cluster, so no retry is needed.</summary>
-    private async Task<ReproResult> SendAsync(KnownIssue issue, RequestFile file, TimeSpan limit, StageContext context)
+    private async Task<ReproResult> SendAsync(
+        KnownIssue issue, RequestFile file, Func<TimeSpan> findLimit, StageContext context)
     {
         var (node, stop) = (context.CountPointsOf(_subject.Node), context.Stop);
         try
         {
-            stop.ThrowIfCancellationRequested();
+            using var admission = await context.Queue.EnterAsync(
+                new(WorkKind.Life, MachineCheck.UsualNodes, Cores: 0.2)
+                {
+                    Rank = -1,
+                    Pool = node.Driver == RunSubject.DockerDriver ? (this, Clusters) : null,
+                },
+                stop);
             await using var cluster = new RequestCluster(node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
             var trial = new RequestTrial(file, cluster)
             {
                 OtherBugs = _files.FindOtherBugs(issue),
-                TimeLimit = limit,
+                TimeLimit = findLimit(),
                 Open = context.Order.KnownIssues.Issues,
             };
             return await ShortageWatch.GuardAsync(trial.RunAsync, stop);

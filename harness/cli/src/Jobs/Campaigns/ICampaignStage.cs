@@ -3,21 +3,21 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>One step of a campaign. It stores its result in the campaign's folder.</summary>
 internal interface ICampaignStage
 {
-    /// <summary>More than all parts of a stage may overrun together to send their minimum on a busy machine.</summary>
-    static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(25);
-
     string Name { get; }
 
-    /// <summary>The stage's estimated duration; zero if it has work only after a finding.</summary>
+    /// <summary>The stage's estimated duration when it is alone; zero if it has work only after a finding.</summary>
     TimeSpan Duration => TimeSpan.Zero;
 
-    /// <summary>The time after which the stage is given up. Confirming a result may double its time.</summary>
-    TimeSpan Limit => (2 * Duration) + MaxOvertime;
+    /// <summary>The part of the budget that optional runs before this stage leave to it.</summary>
+    TimeSpan Reserve => TimeSpan.Zero;
+
+    /// <summary>Whether the verdict is unknown if the stage is cut short.</summary>
+    bool IsNeeded => true;
 
     /// <summary>Whether a pull-request campaign skips this stage after a proven regression.</summary>
     bool IsSkippedAfterFailure => false;
 
-    /// <summary>Whether a pull request may start this stage together with the one before it.</summary>
+    /// <summary>Whether the stage starts without waiting for the end of an earlier one.</summary>
     bool MayStartBeside(ICampaignStage earlier) => false;
 
     /// <summary>Whether this folder of the base's results spares the stage some work.</summary>

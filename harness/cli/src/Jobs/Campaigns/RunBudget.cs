@@ -2,42 +2,32 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>The clock of <c>--budget</c>, which all rounds of a campaign's runs share.</summary>
+/// <summary>The clock of the part of <c>--budget</c> that all rounds of a campaign's runs share.</summary>
 /// <param name="finished">The attempts before the campaign was resumed.</param>
-/// <param name="earlier">The end of a stage beside the runs. The clock starts only then.</param>
+/// <param name="whole">The time of the runs; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
 internal sealed class RunBudget(
-    CampaignOrder order, IEnumerable<CampaignEntry> finished, TimeProvider time, Task? earlier = null)
+    CampaignOrder order, IEnumerable<CampaignEntry> finished, TimeSpan whole, TimeProvider time)
 {
-    /// <summary>
-    /// The least overtime of a campaign that starts runs until its budget ends. On a busy machine, its last runs would
-    /// otherwise be given up.
-    /// </summary>
-    private static readonly TimeSpan MinOvertime = TimeSpan.FromMinutes(3);
+    private const double MaxGraceSeconds = 120, GraceShare = 0.1;
 
-    private readonly Task<long> _began = (earlier ?? Task.CompletedTask).ContinueWith(
-        _ => time.GetTimestamp(), default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+    private readonly long _began = time.GetTimestamp();
 
     /// <summary>The time spent before resuming. A campaign with fixed runs gets a new budget for those left.</summary>
     private readonly TimeSpan _resumed =
         TimeSpan.FromSeconds(order.Campaign.FillsBudget ? finished.Sum(run => run.Seconds) / order.Jobs : 0);
 
-    private bool IsLimited => order.Budget != Timeout.InfiniteTimeSpan;
+    /// <summary>The last part, which optional runs leave free for those that are slow or must be repeated.</summary>
+    public TimeSpan Grace => TimeSpan.FromSeconds(
+        IsLimited && order.AddsRuns ? Math.Min(MaxGraceSeconds, GraceShare * whole.TotalSeconds) : 0);
 
-    /// <summary>Returns what is left of the first part of the budget; infinite without a budget.</summary>
-    public TimeSpan FindLeft(double share = 1) => IsLimited ? Until(order.Budget * share) : order.Budget;
+    /// <summary>The time until unfinished runs are abandoned; infinite without a budget.</summary>
+    public TimeSpan UntilEnd => Until(whole);
 
-    /// <summary>Returns the time until unfinished runs are given up.</summary>
-    public TimeSpan FindTimeToDeadline()
-    {
-        var overtime = order.Budget * CampaignRunner.Grace;
-        return IsLimited
-            ? Until(order.Budget + (order.AddsRuns && overtime < MinOvertime ? MinOvertime : overtime))
-            : TimeSpan.MaxValue;
-    }
+    private bool IsLimited => whole != Timeout.InfiniteTimeSpan;
 
-    private TimeSpan Until(TimeSpan end)
-    {
-        var spent = _began.IsCompleted ? time.GetElapsedTime(_began.Result) : TimeSpan.Zero;
-        return new(Math.Max(0, (end - _resumed - spent).Ticks));
-    }
+    /// <summary>Returns what is left of a first share of the time before the grace, which may be infinite.</summary>
+    public TimeSpan FindLeft(double share = 1) => Until((whole - Grace) * share);
+
+    private TimeSpan Until(TimeSpan end) =>
+        IsLimited ? new(Math.Max(0, (end - _resumed - time.GetElapsedTime(_began)).Ticks)) : whole;
 }

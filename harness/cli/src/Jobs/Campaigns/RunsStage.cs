@@ -6,6 +6,8 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -16,41 +18,43 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
 
     public TimeSpan Duration => CampaignEstimate.EstimateRuns(order, []);
 
-    /// <summary>Leaves time to check and repeat the last runs. Each run also has its own deadline.</summary>
-    public TimeSpan Limit =>
-        order.Budget == Timeout.InfiniteTimeSpan ? order.Budget : (2 * order.Budget) + ICampaignStage.MaxOvertime;
+    public bool MayStartBeside(ICampaignStage earlier) => LeavesRoom(earlier);
 
-    public bool MayStartBeside(ICampaignStage earlier) => earlier is AnswersStage { LeavesRoom: true };
+    /// <summary>Whether runs may start beside a stage. The later stages that need their results may then too.</summary>
+    public static bool LeavesRoom(ICampaignStage stage) => stage is FixedBugsStage or AnswersStage { LeavesRoom: true };
 
     public async Task RunAsync(StageContext context)
     {
-        var (folder, campaign) = (context.Folder, context.Runs.Campaign);
-        var budget = new RunBudget(order, context.Journal.Entries, TimeProvider.System, context.Earlier);
+        var (folder, campaign, time) = (context.Folder, context.Runs.Campaign, context.Queue.Time);
+        var whole = order.AddsRuns || !context.Queue.HasDeadline ? context.TimeLeft : context.Queue.TimeLeft;
+        var budget = new RunBudget(order, context.Journal.Entries, whole, time);
+        var part = context.Progress.Add(Duration);
+        using var late = new CancellationTokenSource(order.AddsRuns ? budget.UntilEnd : Timeout.InfiniteTimeSpan, time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop, late.Token);
         var rare = new RareFindings(faults, context.Output) { Accepts = order.AcceptsRare };
         var (underWay, launcher) = (new RunUnderWay(folder), new RunLauncher(faults));
         var directed = order.Points is null ? null : new DirectedRuns(order, order.Points, folder);
-        await using var waiting = context.StartProgress(seconds: 60);
         context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
 
         Task<CampaignResult> RunAllAsync(Campaign planned, double share)
         {
-            var estimate = CampaignEstimate.Create(order with { Campaign = planned }, Environment.ProcessorCount);
-            var progress = new CampaignProgress(planned, context.Journal.All, estimate, context.Output)
+            var progress = new CampaignProgress(planned, context.Journal.All, context.Output)
             {
                 IsBrief = order.Kind.IsAboutChange,
                 Failed = Fail,
             };
-            return new CampaignRunner(CarryOutAsync, context.Journal, progress, TimeProvider.System)
+            part.Measure = () => planned.FillsBudget
+                ? new(1 - (budget.UntilEnd / whole), $"{progress.Done} runs")
+                : WorkShare.Of(progress.Done, planned.Runs.Length, "runs");
+            return new CampaignRunner(CarryOutAsync, context.Journal, progress, context.Queue)
             {
-                SharesBudget = true,
-                Jobs = CampaignJobs.Fit(order.Jobs, order.Store, context.Output),
-                Earlier = context.Earlier,
-                EarlierPeak = context.EarlierPeak,
-                JobsBeside = order.JobsBeside,
+                Jobs = order.Jobs,
+                Grace = budget.Grace,
+                FailsEarly = order.Kind.IsAboutChange,
                 Reserve = done => share < 1 ? TimeSpan.Zero : SortingTime.Reserve(order, done, context.HasFailed),
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
-            }.RunAsync(planned, budget.FindLeft(share), context.Stop);
+            }.RunAsync(planned, budget.FindLeft(share), end.Token);
         }
 
         // A regression of a fixed bug fails even if the base shares it.
@@ -61,8 +65,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken stop)
         {
             var request = order.CreateRequest(run) with { Elections = order.FindSubject(run).Elections };
-            var timed = request with { TimeLeft = budget.FindTimeToDeadline };
-            var done = await launcher.RunAsync(timed, RunPurpose.Campaign, stop, at => underWay.Begin(run.Id, at));
+            var done = await LaunchAsync(run, request, stop);
 
             // Unless the finding may pass, a comparison with the base makes the repeats, and --fail-fast wants none.
             if (!context.SkipsRepeats && order.LastGood is null
@@ -70,6 +73,21 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
                 done = await rare.RepeatAsync(request, done, stop);
             ShardFile.KeepVerdict(folder, done.Folder);
             return done;
+        }
+    
+        async Task<JudgedRun> LaunchAsync(CampaignRun run, RolloutRequest request, CancellationToken stop)
+        {
+            RunFolder? made = null;
+            try
+            {
+                return await launcher.RunAsync(
+                    request, RunPurpose.Campaign, stop, at => underWay.Begin(run.Id, made = at));
+            }
+            catch (OperationCanceledException) when (late.IsCancellationRequested && made is not null)
+            {
+                RunStore.Discard(made);
+                throw;
+            }
         }
     }
 }

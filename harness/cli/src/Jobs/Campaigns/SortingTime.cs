@@ -6,22 +6,22 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>
-/// Makes room for the sorting of a nightly's new causes, so that the night ends near its announced time. The runs give
-/// up the time that sorting usually takes, and a short overtime covers the rest.
+/// Makes room for the sorting of a nightly's new causes within its budget. The runs always leave a part for the causes
+/// that they find last, and give up more for those that they have found.
 /// </summary>
 internal static class SortingTime
 {
     /// <summary>The runs, on both builds together, after which a cause is usually sorted.</summary>
     private const int UsualRepeats = 6;
 
-    private const double MaxReservedShare = 1 / 5.0, OvertimeShare = 1 / 6.0;
+    private const double MaxReservedShare = 1 / 5.0, FixedShare = 1 / 8.0;
 
-    /// <summary>Enough to prove one regression, however short the night is.</summary>
-    private static readonly TimeSpan MinOvertime = TimeSpan.FromMinutes(5);
+    /// <summary>Enough to prove one regression.</summary>
+    private static readonly TimeSpan OneProof = TimeSpan.FromMinutes(4);
 
-    /// <summary>Returns how long sorting may last beyond the budget of the runs.</summary>
-    public static TimeSpan FindOvertime(TimeSpan budget) =>
-        budget * OvertimeShare > MinOvertime ? budget * OvertimeShare : MinOvertime;
+    /// <summary>Returns the time that a night's runs always leave to their repeats on an earlier build.</summary>
+    public static TimeSpan FindFixedPart(CampaignOrder order) => !order.Campaign.FillsBudget ? TimeSpan.Zero
+        : new[] { order.Budget * FixedShare, new[] { OneProof, order.Budget / 4 }.Min() }.Max();
 
     /// <summary>Returns the part of the budget that the causes found so far take from the runs.</summary>
     /// <param name="hasFailed">Whether the night has failed already. No plan is repeated then.</param>

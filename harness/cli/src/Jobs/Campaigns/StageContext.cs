@@ -2,14 +2,14 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What one stage knows of its campaign. Another stage may be running beside it.</summary>
-internal sealed class StageContext(StageRunner campaign, StageProgress progress)
+/// <summary>What one stage knows of its campaign. Other stages may be running beside it.</summary>
+/// <param name="reserved">The time that later stages need.</param>
+internal sealed class StageContext(StageRunner campaign, TimeSpan reserved)
 {
-    private const int ProgressSeconds = 30;
-
     public CampaignOrder Order => campaign.Order;
 
     public CampaignFolder Folder => campaign.Folder;
@@ -17,6 +17,8 @@ internal sealed class StageContext(StageRunner campaign, StageProgress progress)
     public TextWriter Output => campaign.Output;
 
     public Signals Signals => campaign.Signals;
+
+    public WorkQueue Queue => campaign.Queue;
 
     public Journal<CampaignEntry> Journal => campaign.Journal;
 
@@ -39,20 +41,15 @@ internal sealed class StageContext(StageRunner campaign, StageProgress progress)
     /// <summary>Whether a failure has ended the campaign.</summary>
     public bool HasFailedFast => HasFailed && Order.FailsFast;
 
-    /// <summary>Ends the stage: after a signal, at its deadline, or after a failure with <c>--fail-fast</c>.</summary>
-    public CancellationToken Stop { get; set; }
+    /// <summary>Ends the stage: after a signal, at the deadline, or after a failure with <c>--fail-fast</c>.</summary>
+    public required CancellationToken Stop { get; init; }
 
-    /// <summary>The end of the stage that this one has started beside.</summary>
-    public Task Earlier { get; init; } = Task.CompletedTask;
+    /// <summary>The time that the stage may take; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</summary>
+    public TimeSpan TimeLeft =>
+        Queue.HasDeadline ? new(Math.Max(0, (Queue.TimeLeft - reserved).Ticks)) : Timeout.InfiniteTimeSpan;
 
-    /// <summary>The end of that stage's <see cref="Peak"/>.</summary>
-    public Task EarlierPeak { get; init; } = Task.CompletedTask;
-
-    /// <summary>Completed by a stage whose remaining work leaves the cores to the one beside it.</summary>
-    public TaskCompletionSource Peak { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>The stage's last line of progress.</summary>
-    public string? Activity { get; set; }
+    /// <summary>The parts of the stage's work, for the campaign's line of progress.</summary>
+    public WorkProgress Progress { get; } = new();
 
     /// <summary>Whether the stage was cut short by another one's failure, and has no result.</summary>
     public bool IsSkipped { get; set; }
@@ -60,20 +57,9 @@ internal sealed class StageContext(StageRunner campaign, StageProgress progress)
     /// <summary>The writer for progress and tables, which pull-request campaigns discard.</summary>
     public TextWriter Details => Order.Kind.IsAboutChange ? TextWriter.Null : Output;
 
-    /// <summary>Prints the stage's time left and <see cref="Activity"/>, until the result is disposed.</summary>
-    public ITimer StartProgress(int seconds = ProgressSeconds) =>
-        Heartbeat.Start(elapsed => progress.Format(elapsed, Activity), Console.Error, seconds);
-
-    /// <summary>
-    /// Prints an activity and starts a heartbeat if <see cref="Details"/> is suppressed; otherwise returns null.
-    /// </summary>
-    public ITimer? Announce(string activity)
-    {
-        if (!Order.Kind.IsAboutChange)
-            return null;
-        Output.WriteLine(activity);
-        return StartProgress();
-    }
+    /// <summary>Shortens a time of the stage's own to <see cref="TimeLeft"/>.</summary>
+    public TimeSpan Fit(TimeSpan wanted) =>
+        Queue.HasDeadline && (wanted == Timeout.InfiniteTimeSpan || wanted > TimeLeft) ? TimeLeft : wanted;
 
     /// <summary>Returns the candidate, such that what its scripted clusters execute counts for the campaign.</summary>
     public RunSubject CountPointsOf(RunSubject candidate) => candidate with

@@ -1,23 +1,25 @@
-using System.Diagnostics;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Runs a campaign's stages in order, each within its deadline. One may start beside the one before.</summary>
-internal sealed class StageRunner(CampaignOrder order, CampaignFolder folder, TextWriter output, Signals signals)
-    : IDisposable
+/// <summary>Runs a campaign's stages side by side, each once those have ended whose results it needs.</summary>
+internal sealed class StageRunner(
+    CampaignOrder order, CampaignFolder folder, WorkQueue queue, TextWriter output, Signals signals) : IDisposable
 {
-    private readonly CancellationTokenSource _end = CancellationTokenSource.CreateLinkedTokenSource(signals.Stop);
+    private readonly CancellationTokenSource _end = CancellationTokenSource.CreateLinkedTokenSource(queue.End);
 
     public CampaignOrder Order => order;
 
     public CampaignFolder Folder => folder;
 
-    public TextWriter Output { get; } = TextWriter.Synchronized(output);
+    public WorkQueue Queue => queue;
+
+    /// <summary>Any thread may write to it.</summary>
+    public TextWriter Output => output;
 
     public Signals Signals => signals;
 
@@ -36,87 +38,55 @@ internal sealed class StageRunner(CampaignOrder order, CampaignFolder folder, Te
             _end.Cancel();
     }
 
-    /// <summary>Runs the stages, and records those that were skipped after a failure or given up.</summary>
-    /// <returns>The time that each stage added to the campaign.</returns>
-    public async Task<List<StageTime>> RunAsync(IReadOnlyList<ICampaignStage> stages, IReadOnlyList<StageTime> expected)
+    /// <summary>Runs the stages, and records those that were skipped after a failure or are unfinished.</summary>
+    /// <returns>Whether all that a verdict needs was finished.</returns>
+    public async Task<bool> RunAsync(IReadOnlyList<ICampaignStage> stages, IReadOnlyList<StageTime> expected)
     {
-        var (clock, started) = (Stopwatch.StartNew(), new List<Task<Ending>>());
-        var peak = Task.CompletedTask;
+        // This stays if the suite is killed, so that a merge cannot pass without the stages.
+        new OverdueStages(["the campaign has not ended"]).Write(folder.Root);
+        using var work = new WorkGroup(_end.Token);
+        var (progress, started) = (new WorkProgress(), new List<Task>());
+        var (skipped, left) = (new string?[stages.Count], new string?[stages.Count]);
         foreach (var (at, stage) in stages.Index())
         {
-            var isBeside = expected[at].IsBeside;
-            if (!isBeside)
-                await Task.WhenAll(started);
-            var context = new StageContext(this, new(expected, at))
-            {
-                Earlier = isBeside ? started[^1] : Task.CompletedTask,
-                EarlierPeak = isBeside ? Task.WhenAny(peak, started[^1]) : Task.CompletedTask,
-            };
-            peak = context.Peak.Task;
-            var limit = isBeside && stage.Limit != Timeout.InfiniteTimeSpan
-                ? stage.Limit + stages[at - 1].Limit
-                : stage.Limit;
-            if ((HasFailed && order.FailsFast) || (SkipsRepeats && stage.IsSkippedAfterFailure))
-            {
-                started.Add(Task.FromResult(new Ending(stage.Name, clock.Elapsed) { IsSkipped = true }));
-                continue;
-            }
-
-            if (stages.Count > 1 && !signals.Stop.IsCancellationRequested
-                && new StageProgress(expected, at).FormatStart() is { } start)
-                await Output.WriteLineAsync(start);
-            started.Add(RunInTimeAsync(stage, context, limit, clock));
+            var awaited = Task.WhenAll(started.Where((_, before) => !stage.MayStartBeside(stages[before])));
+            var part = progress.Add(expected[at].Time);
+            started.Add(work.Start(() => RunStageAsync(at, awaited, part)));
         }
 
-        var endings = await Task.WhenAll(started);
-        new SkippedStages([.. endings.Where(one => one.IsSkipped).Select(one => one.Name)]).Write(folder.Root);
-        new OverdueStages([.. endings.Select(one => one.Overdue).OfType<string>()]).Write(folder.Root);
-        return
-        [
-            .. expected.Select((stage, at) => stage with
+        await using (QueueProgress.Start(progress, StageTimes.Sum(expected), queue))
+            await work.TryWaitAsync();
+        var unfinished = string.Join(", ", left.OfType<string>());
+        var advice = signals.Stop.IsCancellationRequested ? "" : "; give a larger --budget";
+        new SkippedStages([.. skipped.OfType<string>()]).Write(folder.Root);
+        new OverdueStages(unfinished is "" ? [] : [$"{queue.Interruption}, and left unfinished: {unfinished}{advice}"])
+            .Write(folder.Root);
+        return unfinished is "";
+
+        async Task RunStageAsync(int at, Task awaited, WorkProgress.Part part)
+        {
+            await awaited;
+            var reserved = stages.Skip(at + 1).Aggregate(TimeSpan.Zero, (sum, later) => sum + later.Reserve);
+            var (stage, context) = (stages[at], new StageContext(this, reserved) { Stop = work.End });
+            part.Measure = () => context.Progress.Measure() is var share && share.Text is ""
+                ? share with { Text = stage.Name }
+                : share;
+            context.IsSkipped = context.HasFailedFast || (SkipsRepeats && stage.IsSkippedAfterFailure);
+            try
             {
-                Time = endings[at].At - (at == 0 ? TimeSpan.Zero : endings[at - 1].At),
-            }),
-        ];
+                if (!context.IsSkipped)
+                    await stage.RunAsync(context);
+            }
+            finally
+            {
+                skipped[at] = context.IsSkipped ? stage.Name : null;
+                var reached = context.Progress.Measure().Text is not "" and var text ? $" ({text})" : "";
+                var isCut = queue.End.IsCancellationRequested && stage.IsNeeded && !context.IsSkipped;
+                left[at] = isCut ? stage.Name + reached : null;
+                part.End();
+            }
+        }
     }
 
     public void Dispose() => _end.Dispose();
-
-    private async Task<Ending> RunInTimeAsync(
-        ICampaignStage stage, StageContext context, TimeSpan limit, Stopwatch clock)
-    {
-        var deadline = new Deadline($"the stage \"{stage.Name}\"", limit)
-        {
-            FindAwaited = () => context.Activity is { } activity ? $"the end of \"{ErrorLine.Of(activity)}\"" : null,
-        };
-        try
-        {
-            await deadline.RunAsync(StartAsync, _end.Token);
-            return new(stage.Name, clock.Elapsed) { IsSkipped = context.IsSkipped };
-        }
-        catch (DeadlineException late)
-        {
-            await Output.WriteLineAsync(late.Message);
-            return new(stage.Name, clock.Elapsed) { Overdue = late.Message };
-        }
-        catch
-        {
-            // The stage beside it must remove its clusters before the error ends the command.
-            await _end.CancelAsync();
-            throw;
-        }
-
-        Task StartAsync(CancellationToken stop)
-        {
-            context.Stop = stop;
-            return stage.RunAsync(context);
-        }
-    }
-
-    private sealed record Ending(string Name, TimeSpan At)
-    {
-        public bool IsSkipped { get; init; }
-
-        public string? Overdue { get; init; }
-    }
 }

@@ -15,21 +15,21 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <param name="baseFolder">The folder of the base's stored results; null for none.</param>
 internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignStage> stages, string? baseFolder = null)
 {
-    /// <summary>The part of a comparison's time that is left if the base's answers are stored.</summary>
+    /// <summary>The part of a campaign's time that is left if the base's answers are stored.</summary>
     private const double StoredShare = 0.75;
+
+    /// <summary>The part of its time that a stage adds if it runs beside another. The rest fills idle time.</summary>
+    private const double BesideShare = 0.5;
 
     private const int MaxSamples = 5;
 
-    private readonly List<ICampaignStage> _shortened =
-        [.. stages.Where(stage => baseFolder is { } folder && stage.IsShortenedBy(folder))];
-
     /// <summary>Whether the base's answers were stored when the campaign began.</summary>
-    public bool IsStored => _shortened.Count > 0;
+    public bool IsStored { get; } = baseFolder is not null && stages.Any(stage => stage.IsShortenedBy(baseFolder));
 
     private string? File => baseFolder is null ? null : Path.Combine(baseFolder, $"times-{HashConditions()}.jsonl");
 
-    /// <summary>The share of its speed with which a stage advances beside another.</summary>
-    private double Pace => order.JobsBeside / (double)order.Jobs;
+    public static TimeSpan Sum(IEnumerable<StageTime> times) =>
+        times.Aggregate(TimeSpan.Zero, (sum, stage) => sum + stage.Time);
 
     public static async Task<StageTimes> FindAsync(
         CampaignOrder order, IReadOnlyList<ICampaignStage> stages, CancellationToken stop)
@@ -50,45 +50,38 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
     /// <param name="finished">The attempts completed before resuming.</param>
     public List<StageTime> Expect(IReadOnlyCollection<CampaignEntry> finished)
     {
-        List<double> planned =
-        [
-            .. stages.Select(stage =>
-                (stage is RunsStage ? CampaignEstimate.EstimateRuns(order, finished) : stage.Duration).TotalSeconds),
-        ];
+        var planned = stages.Select((stage, at) => new StageTime(
+            stage.Name,
+            (stage is RunsStage ? CampaignEstimate.EstimateRuns(order, finished) : stage.Duration)
+                * (stages.Take(at).Any(stage.MayStartBeside) ? BesideShare : 1))).ToList();
+        var usual = Sum(planned).TotalSeconds;
         var kept = File is null || finished.Count > 0 ? [] : CacheFile.Read<Sample>(File);
-        var samples = kept.Where(one => one.Seconds.Count == stages.Count).TakeLast(MaxSamples).ToList();
-        var times = new List<StageTime>();
-        foreach (var (at, stage) in stages.Index())
+        var samples = kept.Exists(one => one.IsStored == IsStored) ? kept.Where(one => one.IsStored == IsStored) : kept;
+        var seconds = samples.TakeLast(MaxSamples).DefaultIfEmpty(new(IsStored: false, usual))
+            .Average(one => one.Seconds * (IsStored ? StoredShare : 1) / (one.IsStored ? StoredShare : 1));
+        if (order.Budget != Timeout.InfiniteTimeSpan)
         {
-            var seconds = planned[at] == 0 ? 0 : samples.DefaultIfEmpty(new(false, planned)).Average(one =>
-                one.Seconds[at] * (!one.IsStored && _shortened.Contains(stage) ? StoredShare : 1));
-            var isBeside = at > 0 && order.JobsBeside > 0 && stage.MayStartBeside(stages[at - 1]);
-
-            // Runs that fill a budget gain nothing.
-            if (isBeside && (samples.Count > 0 || !order.AddsRuns))
-                seconds = Math.Max(seconds - (Pace * times[^1].Time.TotalSeconds), 0);
-            times.Add(new(stage.Name, TimeSpan.FromSeconds(seconds), isBeside));
+            var spare = stages.Where(stage => stage.Duration == TimeSpan.Zero).Sum(one => one.Reserve.TotalSeconds);
+            var left = new RunBudget(order, finished, order.Budget, TimeProvider.System).UntilEnd.TotalSeconds;
+            seconds = order.Campaign.FillsBudget ? Math.Max(0, left - spare) : Math.Min(seconds, left);
         }
 
-        return times;
+        return planned.ConvertAll(stage => stage with { Time = stage.Time * (usual == 0 ? 0 : seconds / usual) });
     }
 
-    /// <summary>Keeps the times of a campaign that has run all of its stages in full.</summary>
-    public void Keep(IReadOnlyList<StageTime> took)
+    /// <summary>Keeps the time of a campaign that has run all of its stages in full.</summary>
+    public void Keep(TimeSpan took)
     {
-        var alone = took.Select((stage, at) =>
-            stage.Time.TotalSeconds + (stage.IsBeside ? Pace * took[at - 1].Time.TotalSeconds : 0));
         if (File is { } path)
-            CacheFile.Append(path, new Sample(IsStored, [.. alone.Select(seconds => Math.Round(seconds))]));
+            CacheFile.Append(path, new Sample(IsStored, Math.Round(took.TotalSeconds)));
     }
 
     private string HashConditions()
     {
         var conditions = $"{Subjects.SuiteVersion} {Environment.ProcessorCount} {order.Jobs} {order.Shard} "
-            + $"{order.AddsRuns} {string.Join(' ', stages.Select(stage => $"{stage.Name} {stage.Limit}"))}";
+            + $"{order.AddsRuns} {string.Join(' ', stages.Select(stage => $"{stage.Name} {stage.Duration}"))}";
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(conditions)))[..16];
     }
 
-    /// <param name="Seconds">The time that each stage would have taken alone.</param>
-    private sealed record Sample(bool IsStored, List<double> Seconds);
+    private sealed record Sample(bool IsStored, double Seconds);
 }

@@ -1,14 +1,17 @@
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
 /// <summary>Compares responses before and after a bug fix, to detect regressions.</summary>
 /// <param name="request">The builds, the tables and the approved changes.</param>
-internal sealed class ProofComparison(TwinRequest request, KnownIssueChoice known, string store, TextWriter output)
+internal sealed class ProofComparison(
+    TwinRequest request, KnownIssueChoice known, string store, WorkQueue queue, TextWriter output)
 {
     public async Task<TwinReport> RunAsync(
         IReadOnlyList<string> protocols, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
@@ -33,6 +36,8 @@ internal sealed class ProofComparison(TwinRequest request, KnownIssueChoice know
             FindRequests = new ReproFiles(known).FindRequests,
         };
         var folder = OutputFolder.CreateNamed(Path.Combine(store, "proof"));
-        return await TwinSession.RunAsync(comparison, folder, output, stop);
+        var session = new TwinSession(comparison, folder, queue, output);
+        await using var progress = QueueProgress.Start(session.Progress, comparison.ExpectedDuration, queue);
+        return await session.RunAsync(stop);
     }
 }

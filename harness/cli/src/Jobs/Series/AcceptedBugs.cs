@@ -10,25 +10,19 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 /// </summary>
 internal static class AcceptedBugs
 {
-    private const int MinNewPlans = 3;
-
-    /// <summary>
-    /// Gives each accepted bug that no stored run of the base shows to the run that shows it best. Of the plans that
-    /// the base has yet to run, only the quickest are taken, so that they all run at once.
-    /// </summary>
+    /// <summary>Gives each accepted bug that no stored run of the base shows to the run that shows it best.</summary>
     /// <param name="stored">Returns the base's stored runs of a plan.</param>
     /// <param name="others">The base's stored runs of other plans.</param>
-    /// <returns>The bugs to compare for each chosen run, by its id, and the bugs that did not fit.</returns>
-    public static (ILookup<string, string> Chosen, List<string> Left) Choose(
+    /// <returns>The bugs to compare for each chosen run, by its id.</returns>
+    public static ILookup<string, string> Choose(
         IReadOnlyList<(string Id, CampaignOutcome Attempt)> passing,
         Func<CampaignOutcome, IReadOnlyCollection<RunSample>> stored,
-        IEnumerable<RunSample> others,
-        int jobs)
+        IEnumerable<RunSample> others)
     {
         var shared = passing.SelectMany(run => stored(run.Attempt)).Concat(others)
             .SelectMany(run => run.Symptoms, (_, symptom) => symptom.Known)
             .ToImmutableHashSet(StringComparer.Ordinal);
-        var plans = (
+        return (
             from run in passing
             from cause in run.Attempt.Judgement!.Causes
             where cause.Known is not null && !shared.Contains(cause.Known)
@@ -38,13 +32,8 @@ internal static class AcceptedBugs
             where isProvoked || cause.Findings > 1 || !IsRace(run.Attempt, cause.Known!)
             orderby isProvoked descending, cause.Findings / run.Attempt.Entry.Seconds descending
             group run by cause.Known! into showing
-            group showing.Key by showing.First() into bugs
-            orderby bugs.Key.Attempt.Entry.Seconds
-            select bugs).ToList();
-        var left = plans.Where(bugs => stored(bugs.Key.Attempt).Count == 0).Skip(Math.Max(jobs, MinNewPlans)).ToList();
-        var chosen = plans.Except(left).SelectMany(bugs => bugs, (bugs, bug) => (bugs.Key.Id, Bug: bug))
+            select (showing.First().Id, Bug: showing.Key))
             .ToLookup(one => one.Id, one => one.Bug, StringComparer.Ordinal);
-        return (chosen, [.. left.SelectMany(bugs => bugs, (_, bug) => IssueReference.Parse(bug).Id)]);
     }
 
     private static bool IsRace(CampaignOutcome run, string bug) => run.KnownIssues

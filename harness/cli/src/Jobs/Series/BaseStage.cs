@@ -25,8 +25,9 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
 
     public bool IsSkippedAfterFailure => true;
 
-    public TimeSpan Limit =>
-        against.Budget == Timeout.InfiniteTimeSpan ? against.Budget : against.Budget + ICampaignStage.MaxOvertime;
+    public TimeSpan Reserve => SortingTime.FindFixedPart(order);
+
+    public bool MayStartBeside(ICampaignStage earlier) => RunsStage.LeavesRoom(earlier);
 
     /// <summary>Compares the builds, reusing conclusive comparisons when resuming.</summary>
     public async Task RunAsync(StageContext context)
@@ -53,16 +54,19 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             }
         }
 
-        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
         var passing = shown.RemoveAll(one => !order.Kind.IsAboutChange || NeedsBase(one.Attempt, result));
-        var bugs = await ChooseBugsAsync(passing, jobs, context);
+        var bugs = await ChooseBugsAsync(passing, context);
         shown = shown.RemoveAll(one => passing.Contains(one) && !bugs.Contains(one.Id));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         if (open.IsEmpty)
             return;
 
         var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
-        using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = jobs };
+        var limited = against with { Budget = context.Fit(against.Budget) };
+        using var comparer = new BuildComparer(limited, faults, context.Queue, output, context.Stop)
+        {
+            Jobs = order.Jobs,
+        };
         await output.WriteLineAsync();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt, [.. bugs[one.Id]])).ToList();
         await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))
@@ -101,7 +105,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         (attempt.Judgement?.Causes ?? []).Select(cause => CauseIdentity.Of(cause).Key);
 
     private async Task<ILookup<string, string>> ChooseBugsAsync(
-        ImmutableArray<(string Id, CampaignOutcome Attempt)> passing, int jobs, StageContext context)
+        ImmutableArray<(string Id, CampaignOutcome Attempt)> passing, StageContext context)
     {
         BaseResults? stored = null;
         try
@@ -115,15 +119,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         }
 
         var others = stored?.ReadOthers([.. passing.Select(one => CreateRequest(one.Attempt))]);
-        var (chosen, left) =
-            AcceptedBugs.Choose(passing, run => stored?.ReadAll(CreateRequest(run)) ?? [], others ?? [], jobs);
-        if (left.Count > 0)
-        {
-            await context.Output.WriteLineAsync(PrintableText.Of(
-                $"accepted bugs that are not looked for in the base, to save time: {string.Join(", ", left)}"));
-        }
-
-        return chosen;
+        return AcceptedBugs.Choose(passing, run => stored?.ReadAll(CreateRequest(run)) ?? [], others ?? []);
 
         RolloutRequest CreateRequest(CampaignOutcome run) => against.Repeat(order.CreateRequest(run.Run));
     }

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
@@ -24,6 +25,7 @@ internal sealed class BuildComparer : IDisposable
     private readonly BaseBuild _against;
     private readonly ImmutableArray<Fault> _faults;
     private readonly TextWriter _output;
+    private readonly WorkQueue _queue;
     private readonly CancellationToken _stop;
     private readonly CancellationTokenSource _end;
     private readonly Dictionary<(string Plan, string Build), QuietRuns> _launchers = [];
@@ -32,15 +34,15 @@ internal sealed class BuildComparer : IDisposable
     private BaseResults? _stored;
     private string? _digest;
 
-    public BuildComparer(BaseBuild against, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+    public BuildComparer(
+        BaseBuild against, ImmutableArray<Fault> faults, WorkQueue queue, TextWriter output, CancellationToken stop)
     {
-        (_against, _faults, _output, _stop) = (against, faults, output, signals.Stop);
-        _end = CancellationTokenSource.CreateLinkedTokenSource(signals.Stop);
+        (_against, _faults, _queue, _output, _stop) = (against, faults, queue, output, stop);
+        _end = CancellationTokenSource.CreateLinkedTokenSource(stop);
         _end.CancelAfter(against.Budget);
-        signals.OnSignal = _ => output.WriteLine(SeriesText.Stopping);
     }
 
-    /// <summary>How many clusters run at the same time.</summary>
+    /// <summary>The most runs at a time, however many the queue would admit.</summary>
     public int Jobs { get; init; } = 1;
 
     /// <summary>Whether each result is saved with its plan's first run, whose exit code it then decides.</summary>
@@ -174,7 +176,12 @@ internal sealed class BuildComparer : IDisposable
         var key = (plan.Id, turn.Build);
         _launchers.TryAdd(key, new QuietRuns($"against-{turn.Build}", _faults) { Policy = plan.Policy });
         var (launcher, end) = (_launchers[key], CancellationTokenSource.CreateLinkedTokenSource(_end.Token));
-        var result = Task.Run(() => launcher.RunAsync(request, end.Token), CancellationToken.None);
+
+        // A life is confirmed in seconds, so its replays go first.
+        var item = WorkItem.OfRun(request.Plan, WorkKind.Replay) with { Rank = int.MaxValue };
+        var result = Task.Run(
+            () => _queue.RunAsync(item, () => launcher.RunAsync(request, end.Token), end.Token),
+            CancellationToken.None);
         _running.Add(turn, new RunInProgress(label, request, result, end));
     }
 
@@ -208,7 +215,7 @@ internal sealed class BuildComparer : IDisposable
     {
         OperationCanceledException when _stop.IsCancellationRequested => "the comparison was stopped",
         OperationCanceledException when _end.IsCancellationRequested =>
-            "the budget ended before the comparison was decided (raise --against-budget)",
+            "the budget ended before the comparison was decided (raise --against-budget or --budget)",
         _ when QuietRuns.IsUnusableBuild(failure) =>
             $"the {build} cannot run the plan: {ErrorLine.Of(failure.Message)}",
         _ => null,

@@ -16,6 +16,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
@@ -33,7 +34,9 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
 
     public string Name => "sorting of new causes";
 
-    public TimeSpan Limit => lastGood.Budget + order.Budget + ICampaignStage.MaxOvertime;
+    public TimeSpan Reserve => SortingTime.FindFixedPart(order);
+
+    public bool MayStartBeside(ICampaignStage earlier) => RunsStage.LeavesRoom(earlier);
 
     public async Task RunAsync(StageContext context)
     {
@@ -43,8 +46,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
             return;
         await context.Output.WriteLineAsync(
             $"\nlooking for {TextLayout.Count(open.Count, "new cause")} on {PrintableText.Of(_result.Build)}");
-        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
-        var budget = lastGood.Budget + SortingTime.Reserve(order, context.Runs.Outcomes, context.HasFailed);
+        var budget = context.Fit(lastGood.Budget);
         var began = TimeProvider.System.GetTimestamp();
         var isSame = await IsSameBuildAsync(context.Stop);
         foreach (var (run, cause) in open.TakeWhile(_ => FindLeft() > TimeSpan.Zero))
@@ -59,7 +61,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
 
         // Repeats take minutes, and cannot save a night that has failed.
         if (open.Count > 0 && !context.HasFailed && FindLeft() > TimeSpan.Zero)
-            await RepeatAsync(open, lastGood with { Budget = FindLeft() }, jobs, context);
+            await RepeatAsync(open, lastGood with { Budget = FindLeft() }, context);
 
         TimeSpan FindLeft() => budget - TimeProvider.System.GetElapsedTime(began);
     }
@@ -87,20 +89,22 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
         var path = CauseRequests.Locate(context.Folder.Root, cause);
         if (!File.Exists(path))
             return null;
-        await using var progress = Heartbeat.Start("sending requests to both builds", Console.Error);
         var request = order.CreateRequest(run.Run);
-        return await PairedRequests.CompareAsync(path, request, lastGood.Repeat(request), context.Stop);
+        return await context.Queue.RunAsync(
+            new(WorkKind.Replay, Nodes: 2, Cores: 0.4),
+            () => PairedRequests.CompareAsync(path, request, lastGood.Repeat(request), context.Stop),
+            context.Stop);
     }
 
     private async Task RepeatAsync(
-        List<(CampaignOutcome Run, Cause Cause)> open, BaseBuild against, int jobs, StageContext context)
+        List<(CampaignOutcome Run, Cause Cause)> open, BaseBuild against, StageContext context)
     {
         var causes = open.ToLookup(one => one.Run.Entry.Folder!, StringComparer.Ordinal);
         var group = new ComparisonGroup(causes.Count * (order.RunShard ?? order.Shard).Count);
         var plans = causes.Select(same => Begin(group, same.First().Run, [.. same.Select(one => one.Cause)])).ToList();
-        using var comparer = new BuildComparer(against, faults, context.Output, context.Signals)
+        using var comparer = new BuildComparer(against, faults, context.Queue, context.Output, context.Stop)
         {
-            Jobs = jobs,
+            Jobs = order.Jobs,
             ChangesRuns = false,
         };
         await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))

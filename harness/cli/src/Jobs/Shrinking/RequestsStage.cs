@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
 
@@ -23,6 +24,12 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
 
     public string Name => "request files";
 
+    public TimeSpan Reserve => order.Campaign.FillsBudget && order.Budget >= 20 * PerCause ? PerCause : TimeSpan.Zero;
+
+    public bool IsNeeded => false;
+
+    public bool MayStartBeside(ICampaignStage earlier) => RunsStage.LeavesRoom(earlier);
+
     public async Task RunAsync(StageContext context)
     {
         var shared = CampaignCause.Of(context.Runs.WithComparisons(context.Folder))
@@ -34,24 +41,27 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
             .ToList();
         if (open.Count == 0 || context.Stop.IsCancellationRequested)
             return;
-        var jobs = CampaignJobs.Fit(order.Jobs, order.Store, TextWriter.Null);
-        var tried = open.Take(jobs * (order.Kind.IsAboutChange ? 1 : MaxTurns)).ToList();
+        var tried = open.Take(order.Jobs * (order.Kind.IsAboutChange ? 1 : MaxTurns)).ToList();
         var rest = tried.Count < open.Count ? $", of {open.Count}" : "";
         await context.Output.WriteLineAsync(
             $"\nlooking for the requests of {TextLayout.Count(tried.Count, "wrong answer")}{rest}");
-        await using var progress = Heartbeat.Start("replaying requests", Console.Error);
-        await Parallel.ForEachAsync(tried, new ParallelOptions { MaxDegreeOfParallelism = jobs }, async (same, _) =>
+        var item = new WorkItem(WorkKind.Replay, Nodes: 1, Cores: 0.4)
         {
-            var result = await SearchAsync(same, context);
+            Pool = (this, order.Jobs),
+            Rank = int.MaxValue,
+        };
+        await Task.WhenAll(tried.Select(async same =>
+        {
+            var result = await context.Queue.RunAsync(item, () => SearchAsync(same, context), context.Stop);
             await context.Output.WriteLineAsync($"  {ErrorLine.Of($"{CauseSorting.Name(same[0].Cause)}: {result}")}");
-        });
+        }));
     }
 
     /// <summary>Tries the cause's runs in turn until the time is up. Returns the result, for the screen.</summary>
     private async Task<string> SearchAsync(List<(CampaignOutcome Run, Cause Cause)> sightings, StageContext context)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
-        end.CancelAfter(PerCause);
+        end.CancelAfter(context.Fit(PerCause));
         var began = TimeProvider.System.GetTimestamp();
         try
         {

@@ -25,6 +25,8 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
     /// <summary>The nodes that should be running.</summary>
     public IReadOnlyList<INode> Watched => _runner?.Watched ?? [];
 
+    public int RunningNodes => _runner?.RunningNodes ?? 0;
+
     /// <summary>The steps since the last <c>START</c>.</summary>
     public Life? Life { get; private set; }
 

@@ -29,6 +29,8 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
 
     public Route Route { get; init; } = Route.Direct;
 
+    public int RunningNodes => _cluster is null ? 0 : Route.Nodes;
+
     /// <summary>Returns a cluster that has acknowledged a write.</summary>
     /// <exception cref="ClusterException">None can be started.</exception>
     public async Task<ICluster> OpenAsync(CancellationToken stop) => _cluster is { } open && IsUp(open)

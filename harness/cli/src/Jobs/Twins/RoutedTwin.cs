@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -12,9 +13,12 @@ namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 /// </summary>
 internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, string folder) : ITwin, IAsyncDisposable
 {
-    private readonly Dictionary<Route, ClusterTwin> _clusters = [];
+    private readonly ConcurrentDictionary<Route, ClusterTwin> _clusters = [];
 
     public ClusterTwin Direct => Find(Route.Direct);
+
+    /// <summary>Any thread may ask.</summary>
+    public int RunningNodes => _clusters.Values.Sum(cluster => cluster.RunningNodes);
 
     /// <exception cref="ClusterException">None can be started.</exception>
     public Task<ICluster> OpenAsync(Route route, CancellationToken stop) => Find(route).OpenAsync(stop);

@@ -21,6 +21,12 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// </summary>
     public static readonly TimeSpan MinFullDuration = TimeSpan.FromMinutes(2);
 
+    /// <summary>The time that the nightly's further requests may take beyond the duration.</summary>
+    private static readonly TimeSpan NightlyTime = TimeSpan.FromMinutes(5);
+
+    /// <summary>The usual time of the required lives on two cores: with processes, and in containers.</summary>
+    private static readonly TimeSpan UsualLives = TimeSpan.FromMinutes(4), ContainerLives = TimeSpan.FromMinutes(9);
+
     /// <summary>The requests to send. They decide the <see cref="Scope"/>.</summary>
     public required IReadOnlyList<RequestTable> Tables { get; init; }
 
@@ -55,7 +61,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether the comparison ends early once all requests are sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>Whether the comparison ends once its minimum and the admin calls are sent.</summary>
+    /// <summary>Whether the comparison ends once its minimum is sent, and its lives and admin calls end.</summary>
     public bool EndsAtMinimum { get; init; }
 
     /// <summary>The candidate's features; null if it has yet to be probed.</summary>
@@ -76,8 +82,8 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The builds' names in the report.</summary>
     public (string Base, string Node) Names { get; init; } = ("base", "candidate");
 
-    /// <inheritdoc cref="DifferenceJudge.Proven"/>
-    public Action<TwinDifference>? Proven { get; init; }
+    /// <summary>Is called with each failure when it is proven or shrunk, and with the report so far.</summary>
+    public Action<TwinDifference, TwinReport>? Proven { get; init; }
 
     /// <summary>The bugs whose fixes are being verified. Lives that show them may change.</summary>
     public IReadOnlyList<KnownIssue> Proved { get; init; } = [];
@@ -97,21 +103,24 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// </summary>
     public TimeSpan? GuardTime => Node.Driver == RunSubject.DockerDriver ? TimeSpan.FromMinutes(3) : null;
 
-    public TimeSpan ExpectedLivesDuration => LifeComparison.Estimate(LivesDuration, LivesMayOverrun, GuardTime);
+    /// <summary>
+    /// Whether other work may run beside the comparison. A short one would cover less, and containers keep a Docker
+    /// Engine busy.
+    /// </summary>
+    public bool LeavesRoom =>
+        Node.Driver != RunSubject.DockerDriver && (LivesDuration == TimeSpan.Zero || LivesMayOverrun);
 
-    /// <summary>The time of lives and requests together, with the overtime that each usually takes.</summary>
-    public TimeSpan ExpectedDuration => Scope == ComparisonScope.Lives
-        ? ExpectedLivesDuration
-        : ExpectedLivesDuration + Duration + (SendsAll ? TwinComparison.MaxOvertime : TimeSpan.Zero);
+    /// <inheritdoc cref="TwinComparison.ExtraTime"/>
+    public TimeSpan ExtraTime => SendsAll ? NightlyTime : TimeSpan.Zero;
 
-    /// <summary>The writer for warnings, which are shown even if progress is not; null for that of progress.</summary>
-    public TextWriter? Warnings { get; init; }
+    /// <summary>The usual time of the lives alone. The required ones may take longer than their budget.</summary>
+    public TimeSpan ExpectedLivesDuration => LivesMayOverrun && LivesDuration > TimeSpan.Zero
+        ? new[] { LivesDuration, GuardTime is null ? UsualLives : ContainerLives }.Max()
+        : LivesDuration;
 
-    /// <summary>Receives each line of progress.</summary>
-    public Action<string>? Progress { get; init; }
+    public TimeSpan ExpectedRequestsDuration => Scope == ComparisonScope.Lives ? TimeSpan.Zero : Duration + ExtraTime;
 
-    /// <summary>Is called when the lives have ended, and the remaining requests follow.</summary>
-    public Action? LivesEnded { get; init; }
+    public TimeSpan ExpectedDuration => ExpectedLivesDuration + ExpectedRequestsDuration;
 
     public bool AllowsSharedExits { get; init; }
 

@@ -14,9 +14,6 @@ internal sealed record RolloutRequest
 {
     public required Plan Plan { get; init; }
 
-    /// <summary>Returns the time left until a campaign gives up the run; null outside a campaign.</summary>
-    public Func<TimeSpan>? TimeLeft { get; init; }
-
     public required DriverChoice Driver { get; init; }
 
     public required RunSubject Subject { get; init; }

@@ -119,10 +119,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             StageBegan = stage => display.WriteLine(StageText.Of(stage)),
         });
         signals.OnSignal = again => display.WriteLine(StopText.Of(runner.Snapshot().Stage, again));
-        var deadline = request.TimeLeft?.Invoke() is { } left && left < runner.Limit
-            ? new Deadline("the budget ended, so the run", left)
-            : new Deadline("the run", runner.Limit);
-        await (deadline with { FindAwaited = () => runner.Snapshot().Awaited }).RunAsync(
+        await new Deadline("the run", runner.Limit) { FindAwaited = () => runner.Snapshot().Awaited }.RunAsync(
             abandon => display.ShowAsync(runner.Snapshot, runner.RunAsync(new Interruption(signals.Stop, abandon))),
             signals.Abandon);
 

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary><c>overdue.txt</c>: one line for each stage that was given up at its deadline.</summary>
+/// <summary><c>overdue.txt</c>: what a deadline, a signal or a kill has left unfinished.</summary>
 internal sealed record OverdueStages(ImmutableArray<string> Lines) : IStageResult
 {
     private const string FileName = "overdue.txt";
@@ -16,7 +16,7 @@ internal sealed record OverdueStages(ImmutableArray<string> Lines) : IStageResul
     public StageReport Describe(CampaignResult result) =>
         new("deadlines", [new("stages", Verdict.Unknown, string.Join("; ", Lines))])
         {
-            Clause = "a stage was given up",
+            Clause = string.Join("; ", Lines),
             Fields = [("overdue-stages", Lines)],
         };
 

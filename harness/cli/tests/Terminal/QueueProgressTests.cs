@@ -1,0 +1,18 @@
+using Elastickv.Jepsen.Cli.Terminal;
+
+namespace Elastickv.Jepsen.Cli.Tests.Terminal;
+
+internal sealed class QueueProgressTests
+{
+    [TestCase(0, 0, 20, ExpectedResult = "about 6 min left: 3 runs")]
+    [TestCase(0.5, 3, 20, ExpectedResult = "about 3 min left: 3 runs")]
+    [TestCase(0.5, 9, 20, ExpectedResult = "about 6 min left: 3 runs")]
+    [TestCase(0.9, 9, 20, ExpectedResult = "about 60 s left: 3 runs")]
+    [TestCase(0.5, 9, 2, ExpectedResult = "2 min to the deadline: 3 runs")]
+    public string The_estimate_follows_the_work_that_is_left(double done, int elapsed, int deadline) =>
+        QueueProgress.Format(
+            new(done, "3 runs"),
+            TimeSpan.FromMinutes(6),
+            TimeSpan.FromMinutes(elapsed),
+            TimeSpan.FromMinutes(deadline));
+}

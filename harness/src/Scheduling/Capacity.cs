@@ -1,0 +1,50 @@
+namespace Elastickv.Jepsen.Harness.Scheduling;
+
+/// <summary>Finds how much <see cref="WorkItem.Load"/> the machine carries, from its backlog.</summary>
+/// <remarks>
+/// This is additive increase and multiplicative decrease, as in TCP. A backlog of a few threads per core keeps the
+/// cores busy, and delays a node by milliseconds. Far beyond that, heartbeats and time-outs are missed.
+/// </remarks>
+internal sealed class Capacity(int cores)
+{
+    public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The threads per core below which more work is admitted, and above which less.</summary>
+    private const double LowBacklog = 2.5, HighBacklog = 3.5;
+
+    /// <summary>The threads per core from which silence proves nothing.</summary>
+    private const double StarvingBacklog = 8;
+
+    /// <summary>The weight of one reading in the mean, and the changes of the limit in one tick.</summary>
+    private const double Smoothing = 0.1, IncreasePerCore = 0.01, Decrease = 0.98;
+
+    /// <summary>The bounds of the limit, per core. The upper one is for a kernel that reports no backlog.</summary>
+    private const double MinLimit = 0.25, FirstLimit = 1.25, MaxLimit = 3;
+
+    /// <summary>A tick that is this late shows that the suite itself has stood still.</summary>
+    private static readonly TimeSpan Stall = TimeSpan.FromSeconds(1);
+
+    private bool _hasStalled;
+
+    public double Limit { get; private set; } = FirstLimit * cores;
+
+    /// <summary>The mean backlog of about the last second.</summary>
+    public double Backlog { get; private set; }
+
+    public bool IsBehind => _hasStalled || Backlog > StarvingBacklog;
+
+    public bool HasIdleTime => Backlog < LowBacklog;
+
+    /// <param name="sinceLast">The time since the last reading.</param>
+    /// <param name="load">The load of the running items.</param>
+    /// <param name="isLimiting">Whether an item waits only for this limit. An unused limit does not grow.</param>
+    public void Add(double backlog, TimeSpan sinceLast, double load, bool isLimiting)
+    {
+        Backlog += Smoothing * (backlog - Backlog);
+        _hasStalled = sinceLast > Tick + Stall;
+        if (_hasStalled || Backlog > HighBacklog)
+            Limit = Math.Max(MinLimit * cores, Math.Min(Limit, load) * Decrease);
+        else if (HasIdleTime && isLimiting)
+            Limit = Math.Min(MaxLimit * cores, Limit + (IncreasePerCore * cores));
+    }
+}

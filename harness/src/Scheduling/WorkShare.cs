@@ -1,0 +1,13 @@
+using System.Globalization;
+
+namespace Elastickv.Jepsen.Harness.Scheduling;
+
+/// <summary>How far some work has got.</summary>
+/// <param name="Done">The finished share, from 0 to 1.</param>
+/// <param name="Text">A few words, such as "3 of 13 runs"; empty unless the work is under way.</param>
+internal sealed record WorkShare(double Done, string Text)
+{
+    public static WorkShare Of(int done, int total, string unit) => new(
+        total == 0 ? 0 : done / (double)total,
+        string.Create(CultureInfo.InvariantCulture, $"{done} of {total} {unit}"));
+}

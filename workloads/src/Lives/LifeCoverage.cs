@@ -1,0 +1,124 @@
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
+using Elastickv.Jepsen.Workloads.Lives.Review;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>Counts what a comparison of lives has checked, and says what it has not. It is thread-safe.</summary>
+/// <param name="guards">All guard cases of the comparison.</param>
+internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives features)
+{
+    /// <summary>The processor time of a guard case and of a window, in basic steps.</summary>
+    private const double StepsPerCase = 1.5, StepsPerWindow = 4;
+
+    private static readonly string[] Tiers =
+    [
+        "calls, restarts and faults after the rollout",
+        "each call and restart in each phase",
+        "each fault in each phase, retries, and overlapping calls",
+        "each step with each feature of a state",
+        "each step from each distinct state",
+    ];
+
+    private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _unsupported = new(StringComparer.Ordinal);
+    private readonly Lock _lock = new();
+    private int _equal, _decrypted, _longest, _cases, _skippedCases, _starved;
+    private double _caseSteps;
+
+    public int Steps { get; private set; }
+
+    /// <summary>The first tier of the search that is not finished.</summary>
+    public int Tier { get; set; }
+
+    /// <summary>Whether all guard cases are required.</summary>
+    public bool NeedsAllCases { get; init; }
+
+    /// <param name="passed">The trials from which their life may be extended.</param>
+    public void AddSteps(List<LifeTrial> trials, List<LifeTrial> passed)
+    {
+        lock (_lock)
+        {
+            Steps += trials.Count;
+            trials.ForEach(trial => features.Add(trial.Life, trial.Candidate));
+            _equal += passed.Count(trial => !trial.Differs);
+            _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
+            _starved += passed.Count(trial => trial.IsStarved);
+            _longest = Math.Max(_longest, trials[^1].Life.Depth);
+            _taken.UnionWith(trials.Where(one => !one.Candidate.IsUnsupported).Select(one => one.Life.Step.Name));
+        }
+    }
+
+    public void AddCase(GuardCase guard, LifeTrial last)
+    {
+        lock (_lock)
+        {
+            (_cases, _caseSteps) = (_cases + 1, _caseSteps + Weigh(guard));
+            _skippedCases += last.Candidate.IsUnsupported ? 1 : 0;
+            _lacking.UnionWith(last.Candidate.IsUnsupported ? [last.Candidate.Lacks ?? last.Life.Step.Name] : []);
+        }
+    }
+
+    /// <summary>Notes a step of the search that the build does not implement.</summary>
+    public void AddUnsupported(string step)
+    {
+        lock (_lock)
+            _unsupported.Add(step);
+    }
+
+    /// <summary>Measures how much of tier 0 and of the guard cases is done.</summary>
+    public WorkShare Measure()
+    {
+        lock (_lock)
+        {
+            var all = LifeExplorer.CountBasicSteps(_unsupported);
+            var basic = Tier > 0 ? all : Math.Min(Steps, all);
+            var text = _cases == 0 && Tier == 0 ? WorkShare.Of(basic, all, "basic steps").Text
+                : _cases < guards.Count ? WorkShare.Of(_cases, guards.Count, "guard cases").Text
+                : $"{Steps} steps of lives";
+            return new((basic + _caseSteps) / (all + guards.Sum(Weigh)), text);
+        }
+    }
+
+    /// <param name="why">Says why the search has ended before its last tier.</param>
+    /// <param name="isFull">Whether the comparison was meant to run all that is required, however long it took.</param>
+    public TwinReport Summarize(TwinReport empty, string why, bool isFull)
+    {
+        string?[] left =
+        [
+            Tier < Tiers.Length ? $"tier {Tier} ({Tiers[Tier]}) is left unfinished, {why}" : null,
+            _unsupported.Count > 0 ? $"the build lacks {string.Join(", ", _unsupported)}" : null,
+            _cases < guards.Count && !NeedsAllCases
+                ? $"{guards.Count - _cases} guard cases, which are too slow in containers: compare binaries to run all"
+                : null,
+            _skippedCases > 0
+                ? $"{_skippedCases} guard cases need what the build or the driver lacks: {string.Join(", ", _lacking)}"
+                : null,
+        ];
+        var kinds = LifeSteps.All.Count(step => _taken.Contains(step.Name));
+        var done = $"{Steps} steps were checked in lives of up to {_longest}, with {kinds} of {LifeSteps.All.Length} "
+            + $"kinds of step{(guards is [] ? "" : $" and {_cases - _skippedCases} of {guards.Count} guard cases")}"
+            + (Tier == 0 ? "" : $". Covered: {string.Join("; ", Tiers.Take(Tier))}");
+        var gap = Tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
+            ? $"the shortest lives were not all run: {Steps} steps were"
+            : _cases < guards.Count && NeedsAllCases
+                ? $"only {_cases} of the {guards.Count} guard cases that follow tier 0 were run"
+            : null;
+        string?[] doubts =
+        [
+            gap is null || isFull ? gap : $"{gap}; give the comparison two minutes or more",
+            _starved > 0 ? $"the machine was too busy to test {_starved} of the steps: try a quieter one" : null,
+        ];
+        return empty with
+        {
+            Protocols =
+                isFull || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
+            Doubts = [.. doubts.OfType<string>()],
+            NotCompared = [.. left.OfType<string>().Select(LifeChange.Label)],
+            Notes = [LifeChange.Label(done)],
+        };
+    }
+
+    private static double Weigh(GuardCase guard) => guard.Life.HasVoters ? StepsPerWindow : StepsPerCase;
+}
