@@ -11,7 +11,7 @@ internal sealed class UpstreamCostTests
     {
         using var directory = new TemporaryDirectory();
         var data = Directory.CreateDirectory(directory.File("data")).FullName;
-        var options = new NodeOptions { RaftId = "n1", Address = "127.0.0.1:1", RaftDataDir = data };
+        var options = new NodeOptions { RaftId = "n1", Address = "a:1", RedisAddress = "a:2", RaftDataDir = data };
 
         using var cost = UpstreamCost.Start(options, name => name == UpstreamCost.Variable ? variable : null);
 
