@@ -226,7 +226,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: ${{ (inputs.diff || inputs.last-good == 'auto') && '0' || '2' }}
+          fetch-depth: ${{ (inputs.diff || github.event.merge_group || inputs.last-good == 'auto') && '0' || '2' }}
           persist-credentials: false
       - name: Check out the suite at this workflow's own commit
         uses: actions/checkout@v7
@@ -253,9 +253,10 @@ jobs:
         with:
           go-version-file: ${{ inputs.instrument }}/go.mod
       - id: base
-        if: inputs.instrument && !inputs.against && endsWith(github.ref, '/merge')
+        if: inputs.instrument && !inputs.against && (endsWith(github.ref, '/merge') || github.event.merge_group)
         name: Check out the pull request's base, to build it with points too
         env:
+          BASE: ${{ github.event.merge_group.base_sha }}
           FOLDER: ${{ inputs.instrument }}
         run: .elastickv-jepsen/.github/action/base
       # A commit of the main branch is compared with itself, and so fills the cache of the pull requests on top of it.

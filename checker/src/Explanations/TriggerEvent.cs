@@ -45,4 +45,7 @@ internal enum TriggerEvent
     /// caught up.
     /// </summary>
     Lag,
+
+    /// <summary>A node accepted an admin call that it should have refused. Its name says what was wrong.</summary>
+    AcceptedCall,
 }

@@ -30,6 +30,10 @@ internal static class TriggerEvents
             TriggerEvent.FailedStep => named
                 .Where(entry => entry.Data is RolloutAttempted { Status: not null } call && HasError(call.Message))
                 .Select(At),
+            TriggerEvent.AcceptedCall => named
+                .Where(entry => entry.Kind == RunEventKind.ForbiddenCall)
+                .Where(entry => entry.Data is AdminReplied { Result: AdminResult.Accepted })
+                .Select(At),
             TriggerEvent.Start => named
                 .Where(entry => entry is { Name: not StartReason.First, Data: NodeStarted start }
                     && (HasError(start.Message) || (!start.Output.IsDefault && start.Output.Any(HasError))))

@@ -39,7 +39,7 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
             .ToList();
         var rewrap = ends[KekRotation.Step].FirstOrDefault(end => Is(end, RolloutResult.Done));
         var violations = IncompleteRewraps(run, rewrap).ToList();
-        violations.AddRange(run.Timeline.Select(FindRefusal).OfType<Finding>());
+        violations.AddRange(run.Timeline.Select(end => FindRefusal(run, end)).OfType<Finding>());
 
         // Earlier releases did not require unsupported steps, and their runs keep their verdicts.
         var doubts = PlanBegan.Find(run) is null
@@ -105,10 +105,13 @@ internal sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
 
     /// <summary>
     /// Reports a refused step. A retirement may also wait for the store's retention and the log's purge (spec §9),
-    /// which the suite cannot see, so its refusal only leaves the step undone.
+    /// which the suite cannot see, so its refusal only leaves the step undone. So does the refusal of a key id that a
+    /// workaround has taken, by registering writers under it.
     /// </summary>
-    private static Finding? FindRefusal(RunEvent end) => end.Data is RolloutEnded { Refusal: { } reason }
+    private static Finding? FindRefusal(RunRecord run, RunEvent end) => end.Data is RolloutEnded { Refusal: { } reason }
         && !end.Name.StartsWith(KeyRetirement.Step, StringComparison.Ordinal)
+        && !(end.Name == "rotate-storage" && WorkaroundUsed.In(run.Timeline).SelectMany(used => used.Keys)
+            .Any(key => reason.Split([' ', '=', ',', ';', ':']).Contains($"{key}", StringComparer.Ordinal)))
         ? new Finding(RunKinds.StepRefused, $"A healthy cluster kept refusing {end.Name}: {reason}")
         {
             Time = end.Time,

@@ -24,6 +24,7 @@ internal sealed class TriggerTests
             (Pause with { Seconds = 9, Until = new(TriggerEvent.Start) }, "n1 6-8 until 9"),
             (new(TriggerEvent.FailedStep) { Until = new(TriggerEvent.Start), AnyNode = true },
                 " 1-1 until 6,  2-2 until 5"),
+            (new(TriggerEvent.AcceptedCall) { Name = ["*epoch"] }, "n1 4-4"),
             (new(TriggerEvent.NewRoutes), "n1n2n3 10-11"),
             (new(TriggerEvent.Elected) { Name = ["group-2"] }, "n3 12-12"),
             (new(TriggerEvent.Log) { Line = "hello" }, "n1 2-3"),
@@ -32,6 +33,8 @@ internal sealed class TriggerTests
             .Event(1, RunEventKind.Note, "bootstrap", "n1", new RolloutAttempted("Aborted", "no"))
             .Event(2, RunEventKind.Note, "bootstrap", "n2", new RolloutAttempted("Aborted", "busy"))
             .Event(3, RunEventKind.Note, "bootstrap", "n3", new RolloutAttempted(null, null))
+            .Event(4, RunEventKind.ForbiddenCall, "a stale epoch", "n1", new AdminReplied(AdminResult.Accepted))
+            .Event(4, RunEventKind.ForbiddenCall, "a stale epoch", "n2", new AdminReplied(AdminResult.Refused))
             .Start(5, "n2").Start(6, "n1").Start(8, "n1").Fault(6, 8, "pause", "n1").Fault(10, 11, "split-range", "n1")
             .Event(9, RunEventKind.NodeStart, "restart", "n1",
                 new NodeStarted(StartResult.Refused) { Output = ["early", "late"] })

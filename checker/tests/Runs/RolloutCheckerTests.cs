@@ -116,6 +116,19 @@ internal sealed class RolloutCheckerTests
         Assert.That(result.Findings[0].Message, Does.Contain("still retained"));
     }
 
+    [TestCase("dek_id 3 is in use", ExpectedResult = Verdict.Unknown)]
+    [TestCase("dek_id 31 is in use", ExpectedResult = Verdict.Invalid)]
+    [TestCase("rotations are disabled", ExpectedResult = Verdict.Invalid)]
+    public Verdict A_node_may_refuse_the_key_id_that_a_workaround_has_taken(string reason)
+    {
+        var used = new WorkaroundUsed("register-before-rotation", "U-06") { Keys = [3] };
+        var refused = new RolloutEnded(RolloutResult.NotDone) { Refusal = reason };
+
+        return Check(
+            RunEvent.Of(1, WorkaroundUsed.Kind, used.Workaround, [], used),
+            RunEvent.Of(2, RunEventKind.RolloutEnd, "rotate-storage", [], refused)).Verdict;
+    }
+
     private static CheckResult Check(params RunEvent[] timeline) =>
         new RolloutChecker(["one", "two"]).Check(
             new RunRecord { History = new History([]), Nodes = ["n2"], Timeline = [.. timeline] },

@@ -21,6 +21,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     private const int MaxExampleTrials = 4;
 
     private readonly HashSet<Task> _extending = [];
+    private readonly OpenedStates _opened = new();
     private int _disturbed;
     private long _began;
     private long? _casesBegan;
@@ -101,6 +102,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         {
             Log?.Add(trial);
             findings.Add(trial);
+            _opened.Add(trial);
         }
     }
 
@@ -122,7 +124,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         }
     }
 
-    /// <summary>Runs the lives of open bugs, which show their fixes, and then the guard cases.</summary>
+    /// <summary>Runs the lives of open bugs, which show their fixes, the guard cases, and the opened states.</summary>
     private async Task RunRequiredAsync()
     {
         // A change that a phase already shows hides its effects in the cases, so the phases come first.
@@ -130,7 +132,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var windows = _work.Start(() => RunCasesAsync(byKind[true]));
         await RunListedAsync(LifeBugs.ListShortest(bugs.Open));
         _casesBegan = time.GetTimestamp();
-        await Task.WhenAll(RunCasesAsync(byKind[false]), windows);
+        await RunCasesAsync(byKind[false]);
+        await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && _replays.Broken == 0);
+        await windows;
 
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)
         {

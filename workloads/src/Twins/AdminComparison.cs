@@ -49,6 +49,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public AddedRows Added { get; init; } = new([]);
 
+    public ApprovedExamples Examples { get; init; } = new([]);
+
     public (LogKinds Baseline, LogKinds Candidate) Logs { get; init; } = (new(), new());
 
     public Action<string> Progress { get; init; } = _ => { };
@@ -189,6 +191,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     {
         _ledger.Count(trial);
         Added.Count(trial);
+        Examples.Count(trial);
         RecordCorrected(trial);
         foreach (var suspect in ListSuspects(trial))
             _ledger.Dismiss(suspect, ReplayResult.NotRepeated);

@@ -79,7 +79,8 @@ internal sealed class DifferenceJudge
             Subject = line?.Subject,
             Items = line?.Items ?? [],
             Approval = line is null or { Direction: Direction.New } ? null : $"{line}",
-            Reproduction = suspect.Opinion is { ConfirmedBy: null, Fixes: null }
+            Reproduction = suspect.NeedsPast ? null
+                : !suspect.Opinion.IsCure
                 ? Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Baseline, suspect.Trial.Candidate)
                 : Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Candidate, suspect.Trial.Baseline),
         };

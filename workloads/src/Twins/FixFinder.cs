@@ -12,16 +12,25 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isReversed)
 {
     private readonly Dictionary<string, List<int>> _fixedRows = new(StringComparer.Ordinal);
-    private List<(string Id, RequestFile File)>? _files;
+
+    private List<(string Id, RequestFile File)> Files => field ??=
+    [
+        .. from issue in judge.Listed
+           let file = judge.FindRequests(issue)
+           where file is { IsAdmin: false } && file.Rows.TrueForAll(row => row.Sides.Count == 1 && !row.HalfCloses)
+           select (issue.Id, file),
+    ];
 
     /// <summary>Determines which build's reply is correct, and which known bug it fixes, if any.</summary>
     public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
     {
         suspect = isReversed ? suspect with { Trial = suspect.Trial.Swap() } : suspect;
         var opinion = await judge.AssessAsync(suspect, stop);
-        return opinion is { IsRejected: false, Fixes: null }
-            ? opinion with { Fixes = await FindAsync(suspect with { Opinion = opinion }, stop) }
-            : opinion;
+        if (opinion is { IsRejected: false, Fixes: null })
+            opinion = opinion with { Fixes = await FindAsync(suspect with { Opinion = opinion }, stop) };
+        if (isReversed || opinion is not { Wrong: null, IsCure: false })
+            return opinion;
+        return await FindBugOfGroupsAsync(suspect, stop) is { } id ? new() { Fixes = id } : opinion;
     }
 
     /// <summary>
@@ -37,26 +46,38 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
     private static bool Names(RequestRow? row, string? operation) =>
         row?.Text.Split(' ', '\'').Contains(operation, StringComparer.Ordinal) == true;
 
+    /// <summary>
+    /// Returns a cured bug of several groups, if the candidate now answers with them as both builds do with one.
+    /// </summary>
+    private async Task<string?> FindBugOfGroupsAsync(Suspect suspect, CancellationToken stop)
+    {
+        if (suspect.Sequence.Route.Groups == 1 || suspect.Actual.IsLost)
+            return null;
+        foreach (var (id, file) in Files.Where(one => (one.File.Groups ?? one.File.Route.Groups) > 1))
+        {
+            var rows = file.DrawRound(1).FindAll(row => row.Protocol == suspect.Sequence.Table.Protocol);
+            if (rows is [] || await ListFixedOnceAsync(id, file, rows, stop) is [])
+                continue;
+            var plain = await pair.SendAsync(suspect.Sequence with { Route = Route.Direct }, stop);
+            return plain.IsEqual && plain.Baseline.ElementAtOrDefault(suspect.At)?.Matches(suspect.Actual) == true
+                ? id
+                : null;
+        }
+
+        return null;
+    }
+
     private async Task<string?> FindAsync(Suspect suspect, CancellationToken stop)
     {
-        _files ??=
-        [
-            .. from issue in judge.Listed
-               let file = judge.FindRequests(issue)
-               where file is { IsAdmin: false } && file.Rows.TrueForAll(row => row.Sides.Count == 1 && !row.HalfCloses)
-               select (issue.Id, file),
-        ];
         var found = new List<(string Id, int Score)>();
-        foreach (var (id, file) in _files)
+        foreach (var (id, file) in Files)
         {
             var rows = file.DrawRound(1).FindAll(row => row.Protocol == suspect.Sequence.Table.Protocol);
             if (!rows.Where((row, at) => row.Right.Count > 0 && Score(rows, at, suspect) > 0).Any()
                 || (suspect.Opinion.ConfirmedBy is null && !rows.Exists(row => NamesRefusal(row, suspect)))
                 || (file.Groups > 1 && suspect.Sequence.Route.Groups == 1))
                 continue;
-            var key = $"{id} {rows[0].Protocol}";
-            if (!_fixedRows.TryGetValue(key, out var places))
-                _fixedRows[key] = places = await ListFixedAsync(file, rows, stop);
+            var places = await ListFixedOnceAsync(id, file, rows, stop);
             found.AddRange(places.Select(at => (id, Score(rows, at, suspect))));
         }
 
@@ -72,6 +93,13 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
         var write = rows[..at].FindLast(row => row.Right.Count == 0 && !row.Sides[0][0].IsSleep);
         return (Names(rows[at], suspect.Actual.Sent.Operation) || Names(rows[at], suspect.Writer) ? 2 : 0)
             + (Names(write, suspect.Writer ?? suspect.Previous) ? 1 : 0);
+    }
+
+    private async Task<List<int>> ListFixedOnceAsync(
+        string id, RequestFile file, List<RequestRow> rows, CancellationToken stop)
+    {
+        var key = $"{id} {rows[0].Protocol}";
+        return _fixedRows[key] = _fixedRows.GetValueOrDefault(key) ?? await ListFixedAsync(file, rows, stop);
     }
 
     private async Task<List<int>> ListFixedAsync(RequestFile file, List<RequestRow> rows, CancellationToken stop)

@@ -17,6 +17,9 @@ internal sealed record Opinion
     /// <summary>The ID of the known issue that caused the baseline's wrong reply, if any.</summary>
     public string? Fixes { get; init; }
 
+    /// <summary>Whether the base's reply was wrong, and the candidate's is right.</summary>
+    public bool IsCure => (Fixes ?? ConfirmedBy) is not null;
+
     /// <summary>The ID of the fixed bug that has regressed in the candidate, if any.</summary>
     public string? Returns { get; init; }
 

@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>Says what an approval of a changed reply must name.</summary>
 /// <remarks>
-/// Every item holds the base's side of the change, or an input that only one build refuses. So a line matches nothing
-/// once the base has the change, and its example need not be sent again.
+/// Every item holds the base's side of the change, or an input that only one build refuses. A client's input is named
+/// only by its error, so such a line counts only while its <see cref="ExampleRequests"/> show the change.
 /// </remarks>
 internal static class ReplyChange
 {
@@ -37,9 +37,15 @@ internal static class ReplyChange
             Direction.Looser or Direction.Stricter when !isRejected => [NameInput(suspect)],
             _ => ListFields(suspect, again).Select(field => field + NameContext(suspect)),
         };
-        var example = $"{protocol}: {Clip($"{sent.Name} {sent.Arguments}")}";
-        return ApprovalLine.Create(direction, subject, items, example, ReplyFilter.EraseIds(suspect.Expected.Text));
+        var old = ReplyFilter.EraseIds(suspect.Expected.Text);
+        return ApprovalLine.Create(direction, subject, items, NameExample(protocol, sent), old) with
+        {
+            Requests = suspect.NeedsPast ? null : ExampleRequests.Format(suspect.Sequence.Take(suspect.At + 1)),
+        };
     }
+
+    public static string NameExample(string protocol, Request sent) =>
+        $"{protocol}: {Clip($"{sent.Name} {sent.Arguments}")}";
 
     /// <summary>Checks whether a difference is that the candidate's reply varies.</summary>
     public static bool Varies(TwinDifference difference) =>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -23,6 +24,12 @@ internal sealed record Suspect(Trial Trial, int At)
     /// The field changes that shrinking must preserve; null to accept any difference of the same kind.
     /// </summary>
     public HashSet<FieldChange>? Sought { get; init; }
+
+    /// <summary>What the clusters had been sent before they showed it.</summary>
+    public ImmutableList<RequestSequence> Past { get; init; } = [];
+
+    /// <summary>Whether it shows only after that <see cref="Past"/>, so that its requests are no example.</summary>
+    public bool NeedsPast { get; init; }
 
     public HashSet<FieldChange> Changes => [.. FieldChange.List(Expected.Value, Actual.Value)];
 
@@ -87,7 +94,7 @@ internal sealed record Suspect(Trial Trial, int At)
         (not null, _) => $"{Writer} leaves other contents",
         (_, not null) => $"{Symptom} after {Previous}",
         _ => Symptom,
-    } + Sequence.Route.Description;
+    } + Sequence.Route.Description + (NeedsPast ? ", on used clusters" : "");
 
     public string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
 

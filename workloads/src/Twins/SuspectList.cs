@@ -90,23 +90,30 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             if (IsCovered(suspect, same) || IsReturnShown(suspect, confirmed))
                 continue;
             var result = await pair.ReplayAsync(suspect, CountHits(suspect), stop);
+            var needsPast =
+                result == ReplayResult.NotRepeated && suspect is { Actual.IsLost: false, Opinion.IsCure: false };
+            if (needsPast && await pair.ReplayOnUsedAsync(suspect, CountHits(suspect), stop) == ReplayResult.Repeated)
+                result = ReplayResult.Repeated;
             if (result == ReplayResult.Repeated)
             {
                 var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
-                var whole = suspect with { IsOfOldOperation = ledger.HasBaseServed(suspect) };
+                var whole = suspect with { IsOfOldOperation = ledger.HasBaseServed(suspect), NeedsPast = needsPast };
                 var difference = judge.Describe(whole, again?.Candidate.ElementAtOrDefault(suspect.At));
                 difference = difference with { AlsoIn = ListGrouped(suspect) };
                 report = report with { Differences = report.Differences.Add(difference) };
                 confirmed.Add(suspect);
             }
-            else if (result == ReplayResult.NotRepeated && !suspect.Actual.IsLost)
+            else if (needsPast)
             {
-                ledger.Doubt(suspect, "repeatedly, but not on new clusters");
+                ledger.Doubt(suspect, "repeatedly, but not on other clusters");
             }
             else
             {
                 ledger.Dismiss(suspect, result);
             }
+
+            if (needsPast)
+                await pair.DiscardAsync(suspect.Sequence.Route);
         }
 
         return report;
@@ -133,6 +140,8 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     {
         if (suspect.Opinion.Fixes is { } id)
             return similar.Exists(one => one.Opinion.Fixes == id);
+        if (suspect.Opinion.IsCure)
+            return similar.Exists(one => one.Opinion.IsCure);
         if (suspect.Opinion.IsRejected)
         {
             return similar.Exists(one => one.Opinion.IsRejected && one.Kind == suspect.Kind && one.Explains(suspect)
@@ -142,7 +151,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
 
         // A confirmed fix can also affect commands that neither the model nor Redis can check.
         var confirmed = _shrunk.FindAll(one => one.Opinion.ConfirmedBy is not null && one.SharesTrigger(suspect));
-        var changes = similar.FindAll(one => one.Opinion.Fixes is null);
+        var changes = similar.FindAll(one => !one.Opinion.IsCure);
         return confirmed.Exists(one => one.Opinion.Fixes is not null)
             || (changes.Count > 0 && (confirmed.Count > 0 || CoverAllFields(changes, suspect)));
     }
@@ -170,7 +179,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     /// does not cover newly failing requests, or errors that the model rejects.
     /// </summary>
     private bool IsGrouped(Suspect suspect) => NameError(suspect) is { } change && _reported.Exists(one =>
-        NameError(one) == change && one.Opinion.Fixes is null
+        NameError(one) == change && !one.Opinion.IsCure
         && ((one.Opinion.Wrong is not null && judge.Fails(judge.Describe(one, again: null)))
             || (suspect.Expected.IsError && one.Actual.IsServerError == suspect.Actual.IsServerError
                 && CoverAllFields([one], suspect) && ModelOpinion.Assess(suspect, judge.Known, judge.Listed).Wrong is null)));
@@ -187,7 +196,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
 
     private async Task ReportAsync(Suspect suspect, CancellationToken stop)
     {
-        _reported.Add(suspect);
+        _reported.Add(suspect with { Past = pair.ListPast(suspect.Sequence.Route) });
         if (!judge.Fails(judge.Describe(suspect, again: null)))
             return;
         _failures++;

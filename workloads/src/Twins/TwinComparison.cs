@@ -83,6 +83,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     public AddedRows Added { get; init; } = new([]);
 
+    public ApprovedExamples Examples { get; init; } = new([]);
+
     public Action<string> Progress { get; init; } = _ => { };
 
     /// <summary>The differences that have recurred, and wait for their replay on new clusters.</summary>
@@ -114,6 +116,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Count = Count,
         };
         (_duration, _began) = (duration, time.GetTimestamp());
+        await Examples.SendAsync(pair, tables, stop);
         var core = schedule.ListCore();
         foreach (var sequence in core)
             await _comparer.CompareAsync(sequence, stop);
@@ -191,6 +194,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         {
             Progress($"Sending {all.Count} requests beside themselves");
             await races.CompareAsync(all, stop);
+            all.ForEach(Examples.CountRace);
         }
 
         await SendTogetherAsync("derived sequences", schedule.Derive(accepted.Contains), end, stop);
@@ -264,7 +268,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     {
         _ledger.Count(trial);
         _errors.Count(trial);
+        pair.Remember(trial);
         Added.Count(trial);
+        Examples.Count(trial);
         _derived += trial.Sequence.IsDerived ? 1 : 0;
         _accepted?.UnionWith(
             trial.Sequence.Requests.Zip(trial.Baseline).Where(one => one.Second.IsSuccess).Select(one => one.First));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -9,6 +10,9 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     /// <summary>A replay gives up after this many requests without the difference.</summary>
     private const int MaxFruitlessRequests = 300;
 
+    /// <summary>The latest sequences of a topology with which new clusters are made used ones.</summary>
+    private const int MaxPast = 2000;
+
     private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(20);
 
     private readonly HashSet<string> _baselineExits = new(StringComparer.Ordinal);
@@ -16,6 +20,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
     /// <summary>The sequences, by topology, that the baseline skipped because its replies were cached.</summary>
     private readonly Dictionary<Route, List<(RequestSequence, string)>> _skipped = [];
+
+    private readonly Dictionary<Route, ImmutableList<RequestSequence>> _past = [];
 
     private int _spaces;
 
@@ -47,6 +53,25 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         if (hasExit || trial.HasLoss)
             await DiscardAsync(sequence.Route);
         return trial;
+    }
+
+    /// <summary>Adds a sequence that both builds have answered to the past of its clusters.</summary>
+    public void Remember(Trial trial)
+    {
+        var past = ListPast(trial.Sequence.Route);
+        if (!trial.HasLoss && !TwinSchedule.Flushes(trial.Sequence) && !TwinSchedule.IsLarge(trial.Sequence))
+            _past[trial.Sequence.Route] = (past.Count < MaxPast ? past : past.RemoveAt(0)).Add(trial.Sequence);
+    }
+
+    public ImmutableList<RequestSequence> ListPast(Route route) => _past.GetValueOrDefault(route, []);
+
+    /// <summary>Replays a difference on new clusters that are first sent the past of those which showed it.</summary>
+    public async Task<ReplayResult> ReplayOnUsedAsync(Suspect suspect, int times, CancellationToken stop)
+    {
+        if (suspect.Past.IsEmpty)
+            return ReplayResult.NotRepeated;
+        await SendTogetherAsync(suspect.Past, usesStore: false, stop);
+        return await ReplayAsync(suspect, times, stop);
     }
 
     /// <summary>

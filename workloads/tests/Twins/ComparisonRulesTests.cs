@@ -36,9 +36,9 @@ internal sealed class ComparisonRulesTests
     private static readonly DifferenceJudge Shipped = new() { Listed = KnownIssueFile.ReadShipped() };
 
     [TestCase(1, true, ExpectedResult = "fixes U-20")]
-    [TestCase(1, false, ExpectedResult = "review")]
+    [TestCase(1, false, ExpectedResult = "corrected")]
     [TestCase(3, true, ExpectedResult = "failed")]
-    public async Task<string> A_listed_wrong_answer_that_becomes_right_needs_no_approval(long count, bool isListed)
+    public async Task<string> A_wrong_answer_that_becomes_right_needs_no_approval(long count, bool isListed)
     {
         var report = await CompareAsync(CountTwice(2), CountTwice(count), isListed ? Shipped : new());
 
@@ -87,14 +87,14 @@ internal sealed class ComparisonRulesTests
             new() { Error = name => name switch { "EXPIRE" or "SCARD" => usual, "INFO" => info, _ => null } };
     }
 
-    [TestCase("SREM", ExpectedResult = Verdict.Valid)]
-    [TestCase("PING", ExpectedResult = Verdict.Invalid)]
-    public async Task<Verdict> A_bug_without_a_signature_is_known_by_its_request_file(string write)
+    [TestCase("SREM", ExpectedResult = "X-1")]
+    [TestCase("PING", ExpectedResult = null)]
+    public async Task<string?> A_bug_without_a_signature_is_known_by_its_request_file(string write)
     {
         var file = RequestFile.Parse($"SADD k a\n{write} k a\nSCARD k => 0\nSMEMBERS k => []", "x");
         var judge = new DifferenceJudge { Listed = [new("X-1", "")], FindRequests = _ => file };
 
-        return (await CompareAsync(new SetStore { KeepsMembers = true }, new SetStore(), judge)).Verdict;
+        return (await CompareAsync(new SetStore { KeepsMembers = true }, new SetStore(), judge)).Differences[0].Fixes;
     }
 
     [Test]

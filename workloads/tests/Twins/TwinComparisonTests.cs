@@ -66,12 +66,12 @@ internal sealed class TwinComparisonTests
     }
 
     [Test]
-    public async Task A_fix_is_reported_and_fails_only_if_no_change_is_allowed()
+    public async Task A_corrected_answer_is_reported_and_needs_no_approval()
     {
         var report = await CompareAsync(new SetStore { KeepsMembers = true }, new SetStore());
 
         Assert.That((report.Verdict, report.Differences.Length), Is.EqualTo((Verdict.Valid, 1)));
-        Assert.That((report with { AllowsChanges = false }).Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That((report with { AllowsChanges = false }).Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [Test]
@@ -179,6 +179,26 @@ internal sealed class TwinComparisonTests
 
         Assert.That(first.FormatHeadline(), Does.StartWith("CHANGED"));
         return new ApprovedChanges("file", $"# why\n{printed}").ApplyTo(second with { AllowsChanges = false }).Verdict;
+    }
+
+    [TestCase(null, false, ExpectedResult = false)]
+    [TestCase("", true, ExpectedResult = false)]
+    [TestCase("new", true, ExpectedResult = true)]
+    public async Task<bool> A_line_expires_only_when_its_example_is_sent_to_a_base_that_has_the_change(
+        string? info, bool isSent)
+    {
+        var (reader, changed) = (new TableReader(), new SetStore { Info = _ => "new" });
+        reader.Add("table", Table, isShipped: true);
+        var report = await CompareAsync(new SetStore(), changed);
+        var line = report.Differences.Single().Line!;
+        var examples = new ApprovedExamples([line]);
+        var baseline = info is null or "" ? new SetStore() : new SetStore { Info = _ => info };
+
+        if (isSent)
+            await examples.SendAsync(new(baseline, changed, new FakeTimeProvider()), reader.Tables, default);
+
+        Assert.That(examples.Shown.Any(), Is.EqualTo(info is ""));
+        return ApprovedChanges.HasExpired(line, examples.AddTo(report with { Differences = [] }));
     }
 
     [TestCase("", ExpectedResult = Verdict.Invalid)]

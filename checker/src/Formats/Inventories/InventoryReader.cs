@@ -77,7 +77,7 @@ internal static class InventoryReader
 
     private static string ReadText(ref Utf8JsonReader reader, string name) =>
         reader.TokenType == JsonTokenType.String && reader.GetString() is { Length: > 0 and <= 500 } text
-            && !text.Any(char.IsControl)
+            && !(name == "row" ? text.TrimEnd('\0') : text).Any(char.IsControl)
             ? text
             : throw new FormatException($"\"{name}\" must hold 1 to 500 printable characters, in quotes");
 

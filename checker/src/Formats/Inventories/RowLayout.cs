@@ -15,6 +15,9 @@ internal sealed record RowLayout(
     /// <summary>The row type of the reference node's Redis streams, whose entries are not protobuf messages.</summary>
     public const string PlainStream = "plain-stream";
 
+    /// <summary>Follows the registry's prefix in a row that is no registration, since no key has the id 0.</summary>
+    public const string NoKey = "\0\0\0\0";
+
     public byte[] Bytes { get; } = Encoding.Latin1.GetBytes(Prefix);
 
     /// <summary>The Redis collection type or the service that the rows belong to; otherwise empty.</summary>
@@ -36,6 +39,8 @@ internal sealed record RowLayout(
         if (!key.StartsWith(Bytes))
             return false;
         var rest = key[Bytes.Length..];
+        if (Family == RowFamily.Registry && rest is [0, 0, 0, 0, ..])
+            return false;
         if (rest.IsEmpty || !IsInWord((char)rest[0]))
             return true;
         return !IsInWord(Prefix[^1]) && !(Family == RowFamily.Header

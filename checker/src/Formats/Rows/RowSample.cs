@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
@@ -27,6 +28,9 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
     {
         if (RowKey.Parse(key).Layout is { } layout)
             return layout.Prefix;
+        var registry = Inventory.Shipped.Layouts.Find(one => one.Family == RowFamily.Registry)!.Prefix;
+        if (key.StartsWith(registry + RowLayout.NoKey, StringComparison.Ordinal))
+            return registry + RowLayout.NoKey;
         var prefix = "";
         foreach (var (place, word) in Segments().Matches(key).Index())
         {
@@ -85,7 +89,7 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
     /// <param name="used">The listed prefixes that have live rows.</param>
     public Unlisted Describe(HashSet<string> used)
     {
-        var (what, line) = ($"the row prefix {prefix}", new InventoryLine(Topic.Row, [prefix]));
+        var (what, line) = ($"the row prefix {PrintableText.Of(prefix)}", new InventoryLine(Topic.Row, [prefix]));
         if (!hasVersions)
             return Size.Describe(what, line with { Is = InventoryLine.Metadata });
         var words = SplitWords(prefix);

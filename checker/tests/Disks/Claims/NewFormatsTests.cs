@@ -36,6 +36,7 @@ internal sealed class NewFormatsTests
         ["cache"] = Row((cluster, node) => Seal(cluster, node, $"!cache|{node.Name}")),
         ["clear-cache"] = Row((_, _) => Sealer.Clear("!cache|a", Time, "text"u8)),
         ["metadata"] = Row((_, _) => new([.. "_migack"u8], [1, 0])),
+        ["marker"] = Row((_, _) => new([.. "!encryption|writers|\0\0\0\0|\0\0"u8], new byte[12])),
         ["long-name"] = Row((_, _) => new([.. "_migpromote"u8], [1, .. new byte[29]])),
         ["large-metadata"] = Row((_, _) => new([.. "_migack"u8], new byte[17])),
         ["value-in-metadata"] = Row((cluster, _) => new([.. "_migack"u8], cluster.Canaries[^1].Value.ToArray())),
@@ -55,6 +56,8 @@ internal sealed class NewFormatsTests
     [TestCase("operation", """{ "entry": "operation 3", "writes": [] }""")]
     [TestCase("cache", Local)]
     [TestCase("metadata", Small)]
+    [TestCase(
+        "marker", """{ "row": "!encryption|writers|\u0000\u0000\u0000\u0000", "is": "metadata", "max-bytes": 32 }""")]
     [TestCase("metadata long-name", """{ "row": ["_migack", "_migpromote"], "is": "metadata", "max-bytes": 80 }""")]
     [TestCase("sidecar", """{ "version": "sidecar 3", "like": "sidecar 2" }""")]
     public void A_harmless_change_is_unknown_until_its_line_is_added(string changes, string line)

@@ -201,7 +201,7 @@ internal static class DefectCatalogue
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
             .. UpstreamNodeDefects.WithoutScenario.Where(defect =>
                 name == AllOfUpstream || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
-            .. UpstreamNodeDefects.Past.Where(defect => defect.Name == name),
+            .. UpstreamNodeDefects.Past.Concat(UpstreamNodeDefects.HarmfulFixes).Where(defect => defect.Name == name),
             .. UpstreamNodeDefects.AtPoints.Where(defect => (name == AllOfUpstream && EmbeddedTable.Exists)
                 || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
             .. unscripted.Concat<Plantable>([new SlowWrites(), new GroupAheadOfKeys(), new UnknownCommitAborted()])

@@ -1,4 +1,5 @@
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Wal;
@@ -25,6 +26,9 @@ internal sealed record StartSteps
 
     /// <summary>A hook with which a defect can refuse startup based on the writer registry.</summary>
     public Action<StartState> CheckRegistry { get; init; } = _ => { };
+
+    /// <summary>Whether startup compares a sidecar's nonce epochs with the registry and the log.</summary>
+    public Func<Sidecar, bool> ChecksEpochs { get; init; } = _ => true;
 
     /// <summary>Whether startup persists the incremented nonce epochs before its remaining safety checks.</summary>
     public bool RaisesEpochsEarly { get; init; }

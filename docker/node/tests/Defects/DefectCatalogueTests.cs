@@ -26,6 +26,7 @@ public sealed partial class DefectCatalogueTests
         var unscripted = UnscriptedCatalogue.Create(new NodeLog(TextWriter.Null, TimeProvider.System));
         var changed = DefectCatalogue.All.Concat<Plantable>(unscripted).Concat(UpstreamNodeDefects.WithoutScenario)
             .Concat(UpstreamNodeDefects.AtPoints).Concat(UpstreamNodeDefects.Past)
+            .Concat(UpstreamNodeDefects.HarmfulFixes)
             .Append(new Node.Defects.Groups.GroupAheadOfKeys())
             .ToDictionary(defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
 

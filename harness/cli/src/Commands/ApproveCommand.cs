@@ -1,9 +1,11 @@
 using System.CommandLine;
-using System.Text;
+using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Approvals;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -12,21 +14,29 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>approve DIRECTORY</c>: writes the approval lines that a stored comparison lacks.</summary>
+/// <summary><c>approve DIRECTORY</c>: writes the approvals that a stored comparison lacks.</summary>
 internal sealed class ApproveCommand
 {
-    private const string Summary = "Accept the intended changes of a stored comparison: write every missing line to "
-        + "the file of approved changes, and remove the lines that have expired. It needs no node.";
+    private const string Summary = "Accept the intended changes of a stored comparison: write a file for each to the "
+        + "folder of approved changes, and remove those that have expired. It needs no node.";
 
     private const string Details = """
-        It also writes the lines of a bug that only changes an answer, so read them before you commit them.
+        Read each new file and give its reason before you commit it.
         Exit codes: 0 all changes are approved, 1 something is broken or needs --looser.
         """;
 
-    private readonly RunArgument _result = new(
-        "The folder of a campaign, of merged shards, of twins or of a proof; a CI artifact; or a lives.jsonl.gz.");
+    /// <summary>The values of <c>errno</c> for a full disk and a used-up quota.</summary>
+    private const int NoSpace = 28, NoQuota = 122;
 
-    private readonly ApprovalsOption _file = new("The file to write. [default: the project's]");
+    private readonly Argument<string?> _result = new("directory")
+    {
+        Description = "The folder of a campaign, of merged shards, of twins or of a proof; a CI artifact; or a "
+            + "lives.jsonl.gz. [default: the last comparison]",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private readonly ApprovalsOption _file =
+        new("The folder to write to, or a file with a line for each change. [default: the project's]");
 
     private readonly Option<bool> _looser = new("--looser")
     {
@@ -62,67 +72,111 @@ internal sealed class ApproveCommand
         };
     }
 
-    /// <summary>The answers' doubts and protocols tell which of their lines have expired.</summary>
-    private static TwinReport Decide(StoredComparison stored) => stored is { Lives: not null, Stored: { } whole }
-        ? stored.Decide() with { Protocols = whole.Protocols, Doubts = whole.Doubts }
-        : stored.Decide();
+    private static string[] Split(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    private static void Write(string path, string text)
+    /// <summary>Returns a line about each line that was added or removed.</summary>
+    private static List<string> UpdateList(ApprovalPlace place, ApprovedChanges approved, string after)
     {
-        try
-        {
-            var target = File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName : null;
-            AtomicFile.Write(target ?? Path.GetFullPath(path), stream => stream.Write(Encoding.UTF8.GetBytes(text)));
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new BadInputException($"{ApprovalsOption.Flag} {path} cannot be written: name another file.", error);
-        }
+        var (old, now) = (approved.Files.SelectMany(file => file.Rows, (_, row) => row.Text).ToList(), Split(after));
+        List<string> done =
+        [
+            .. old.Except([.. now, ""], StringComparer.Ordinal).Select(line => $"- {line}"),
+            .. now.Except(old, StringComparer.Ordinal).Select(line => $"+ {line}"),
+        ];
+        if (done is not [])
+            place.WriteList(after);
+        return done;
     }
 
-    private static string[] Split(string text) => text.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
+    private static void Print(ParseResult parsed, string line) =>
+        parsed.InvocationConfiguration.Output.WriteLine(PrintableText.Of(line));
+
+    private string FindSource(ParseResult parsed)
+    {
+        if (parsed.GetValue(_result) is { } typed)
+        {
+            return typed is "" || (typed is ['-', '-', ..] && !Path.Exists(typed))
+                ? throw new BadInputException($"'{typed}' is neither an option nor a folder: name a result's folder.")
+                : Path.GetFullPath(typed);
+        }
+
+        var project = ProjectOptions.FindSource(parsed);
+        var last = LastComparison.Find([".", project?.Folder ?? "."], project?.Store ?? StoreLocation.Default);
+        var time = File.GetLastWriteTime(Path.Combine(last, TwinReport.FileName));
+        Print(parsed, $"The last comparison is {Path.GetRelativePath(".", last)}, of {time:yyyy-MM-dd HH:mm}.");
+        return last;
+    }
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
-        var (source, output) =
-            (Path.GetFullPath(parsed.GetRequiredValue(_result)), parsed.InvocationConfiguration.Output);
-        var path = parsed.GetValue(_file) ?? throw new BadInputException(
-            $"no file of approved changes is named: add {_file.Name} FILE, or run this beside a jepsen.json.");
-        var before = Path.Exists(path) ? OptionFile.Read(_file, path) : "";
-        var (approved, bugs) = (new ApprovedChanges(path, before), _known.ReadForLives(parsed));
+        var place = _file.Find(parsed) ?? throw new BadInputException(
+            $"no folder of approved changes is named: add {_file.Name} FOLDER, or run this beside a jepsen.json.");
+        var (source, bugs) = (FindSource(parsed), _known.ReadForLives(parsed));
         using var scratch = TemporaryFolder.Create("artifact");
-        var reports = (await StoredComparison.FindAsync(source, scratch, stop))
-            .Select(folder => Decide(StoredComparison.Read(folder, bugs, approved)));
+        var folders = await StoredComparison.FindAsync(source, scratch, stop);
+        using var held = await place.LockAsync(TimeProvider.System, stop);
+        var approved = place.Read();
+        var reports = folders.Select(folder => StoredComparison.Read(folder, bugs, approved).Decide());
         var report = Choose([.. reports.Where(one => one.Baseline != TwinReport.Clear)], source);
         if (report.FindBroken() is { } broken)
         {
-            Print($"Nothing was written, because this cannot be approved: {broken.Cause}. Fix it, and compare again.");
+            Print(parsed, $"Nothing was written, because this cannot be approved: {broken.Cause}. "
+                + "Fix it, and compare again.");
             return ExitCode.Invalid;
         }
 
         if (report.Differences.Any(one => report.Fails(one) && one.Line is null))
             throw new BadInputException($"{source} was written by an earlier release: compare again, then approve.");
-        var (after, whole) =
-            (approved.Update(report, parsed.GetValue(_looser)), approved.Update(report, addsLooser: true));
-        var (added, removed) = (ListOnly(after, before), ListOnly(before, after));
-        if (added.Count + removed.Count > 0)
-            Write(path, before.Contains("\r\n", StringComparison.Ordinal) ? after.ReplaceLineEndings("\r\n") : after);
-        removed.ForEach(line => Print($"- {line}"));
-        added.ForEach(line => Print($"+ {line}"));
+        var isAllowed = approved.ListMissing(report)
+            .ToLookup(line => parsed.GetValue(_looser) || line.Direction != Direction.Looser);
+        var done = Write(parsed, place, approved, report, [.. isAllowed[true]]);
+        done.ForEach(line => Print(parsed, line));
         if (report.Doubts is [var doubt, ..])
-            Print($"The next comparison may find more, because this one is incomplete: {doubt}.");
-        Print(added.Count + removed.Count == 0
-            ? $"{path} is unchanged."
-            : $"{path}: {TextLayout.Count(added.Count, "line")} written, {removed.Count} removed. Read and commit it.");
-        if (ListOnly(whole, after) is not [_, ..] withheld)
+            Print(parsed, $"The next comparison may find more, because this one is incomplete: {doubt}.");
+        var (added, removed) = (done.Count(line => line[0] == '+'), done.Count(line => line[0] == '-'));
+        var (unit, advice) = place.Folder is null
+            ? ("line", "Read and commit it.")
+            : ("file", added == 0 ? "Commit that." : "Read each new one, give its reason, and commit them.");
+        Print(parsed, added + removed == 0
+            ? $"{approved.Path} is unchanged."
+            : $"{approved.Path}: {TextLayout.Count(added, unit)} written, {removed} removed. {advice}");
+        if (!isAllowed.Contains(false))
             return ExitCode.Valid;
-        withheld.ForEach(line => Print($"  {line}"));
-        Print($"Not approved: the build accepts what the base refuses. If that is intended, add {_looser.Name}.");
+        foreach (var line in isAllowed[false])
+            Print(parsed, $"  {(place.Folder is null ? line : ApprovalWords.Summarize(line, seen: null))}");
+        Print(parsed, "Not approved: the build accepts what the base refuses. "
+            + $"If that is intended, add {_looser.Name}.");
         return ExitCode.Invalid;
+    }
 
-        void Print(string line) => output.WriteLine(PrintableText.Of(line));
+    private List<string> Write(
+        ParseResult parsed, ApprovalPlace place, ApprovedChanges approved, TwinReport report, List<ApprovalLine> added)
+    {
+        try
+        {
+            return place.Folder is { } folder
+                ? new ApprovalFolder(folder, approved, report).Update(added, moved: () => NameInProject(folder))
+                : UpdateList(place, approved, approved.Update(report, added));
+        }
+        catch (Exception error)
+            when (error is IOException or UnauthorizedAccessException or ArgumentException or JsonException)
+        {
+            var remedy = error.HResult is NoSpace or NoQuota ? "Free some space" : "Correct that";
+            throw new BadInputException(
+                $"{approved.Path} cannot be written: {error.Message.TrimEnd('.')}. {remedy}, and repeat the command; "
+                    + "no approval was lost.",
+                error);
+        }
 
-        static List<string> ListOnly(string own, string other) =>
-            [.. Split(own).Except(Split(other), StringComparer.Ordinal)];
+        void NameInProject(string folder)
+        {
+            if (ProjectOptions.IsOnCommandLine(parsed, _file) || parsed.GetValue(_file) != place.List)
+                return;
+            var project = ProjectOptions.FindSource(parsed)!;
+            var name = Path.GetRelativePath(project.Folder, folder);
+            var before = File.ReadAllBytes(project.FullName);
+            UserFile.Write(project.FullName, ProjectEditor.Replace(before, _file.Name[2..], name));
+            Print(parsed, $"{project.FullName} now names the folder {name}.");
+        }
     }
 }

@@ -9,18 +9,18 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>init</c>: writes the project files into a checkout without overwriting any.</summary>
+/// <summary><c>init</c>: writes the project file and a workflow into a checkout without overwriting any.</summary>
 internal sealed partial class InitCommand
 {
-    private const string Summary = $"Write {ProjectFile.Name} and the empty lists that it names, so that other "
-        + "commands need no options. Existing files are left as they are.";
+    private const string Summary = $"Write {ProjectFile.Name} in the repository's root, so that other commands need "
+        + "no options. Existing files are left as they are.";
 
     private const string DefaultBinary = "elastickv";
 
-    private readonly Argument<string> _folder = new("folder")
+    private readonly Argument<string?> _folder = new("folder")
     {
-        Description = "The root of elastickv's checkout.",
-        DefaultValueFactory = _ => ".",
+        Description = "The root of elastickv's checkout. [default: that of this folder]",
+        Arity = ArgumentArity.ZeroOrOne,
     };
 
     private readonly Option<string?> _binary = new("--node-binary")
@@ -56,43 +56,66 @@ internal sealed partial class InitCommand
 
     private int Run(ParseResult parsed)
     {
-        var (folder, output) = (parsed.GetRequiredValue(_folder), parsed.InvocationConfiguration.Output);
+        var (folder, output) = (FindRoot(parsed), parsed.InvocationConfiguration.Output);
         var (binary, image) = (parsed.GetValue(_binary), parsed.GetValue(_image));
-        if (!Directory.Exists(folder))
-            throw new BadInputException($"{folder} is not a folder: name the root of elastickv's checkout.");
         if (binary is "" || image is "" || (binary is not null && image is not null))
             throw new BadInputException("name one build: give either --node-binary or --image a value.");
 
         binary = binary is null ? DefaultBinary : MakePortable(binary, folder);
         var node = $"\"{(image is null ? "node-binary" : "image")}\": {JsonSerializer.Serialize(image ?? binary)}";
         var isNew = !Path.Exists(Path.Combine(folder, ProjectFile.Name));
-        List<(string Path, string Text)> files =
-            [.. isNew ? ProjectTemplates.Companions : [], (ProjectFile.Name, ProjectTemplates.FormatProject(node))];
+        List<(string Path, string Text)> files = [(ProjectFile.Name, ProjectTemplates.FormatProject(node))];
         var jobs = ReadJobs(parsed);
         if (parsed.GetValue(_workflow) is { } suite)
             files.Add((WorkflowTemplate.Path, FormatWorkflow(suite, jobs)));
-        var hasWritten = false;
+        var (hasWritten, isElsewhere) = (false, parsed.GetValue(_folder) is null && folder is not ".");
+        if (isElsewhere)
+            output.WriteLine(ErrorLine.Of($"In {Path.GetFullPath(folder)}:"));
         foreach (var (name, text) in files)
         {
             var isWritten = TryCreate(Path.Combine(folder, name), text);
             hasWritten |= isWritten;
             output.WriteLine(isWritten ? $"wrote {name}" : $"kept  {name}: it exists");
-            foreach (var line in name == WorkflowTemplate.Path ? DescribeWorkflow(parsed, jobs, isWritten) : [])
+            foreach (var line in name == WorkflowTemplate.Path ? DescribeWorkflow(parsed, folder, jobs, isWritten) : [])
                 output.WriteLine($"      {line}");
         }
 
         var build = isNew && image is null && !File.Exists(Path.Combine(folder, binary))
             ? $"go build -o {ShellWords.Quote(binary)} . && "
             : "";
-        output.WriteLine(
-            hasWritten ? $"Commit these files. Next: {build}{Executable.Name} rollout" : "Nothing was changed.");
+        build = isElsewhere ? $"cd {ShellWords.Quote(folder)} && {build}" : build;
+        output.WriteLine(hasWritten
+            ? $"Commit {(files.Count > 1 ? "these files" : "it")}. Next: {build}{Executable.Name} rollout"
+            : "Nothing was changed.");
         return ExitCode.Valid;
     }
 
-    /// <summary>Lists what the workflow's jobs cost, and the command that chooses other jobs.</summary>
-    private string[] DescribeWorkflow(ParseResult parsed, ImmutableArray<string> jobs, bool isWritten)
+    /// <summary>
+    /// Returns the typed folder, or else the nearest root of a project or a repository. Refuses a second project below
+    /// another, and a workflow where GitHub would not read it.
+    /// </summary>
+    private string FindRoot(ParseResult parsed)
     {
-        var folder = parsed.GetRequiredValue(_folder);
+        var typed = parsed.GetValue(_folder);
+        if (!Directory.Exists(typed ?? "."))
+            throw new BadInputException($"{typed} is not a folder: name the root of elastickv's checkout.");
+        var repository = ProjectFile.FindRepository(typed ?? ".");
+        var project = Path.GetDirectoryName(ProjectFile.Find(typed ?? "."));
+
+        // A project above the repository is another one's.
+        project = project?.Length >= (repository?.Length ?? 0) ? project : null;
+        var folder = typed ?? Path.GetRelativePath(".", project ?? repository ?? ".");
+        if (project is not null && Path.GetRelativePath(project, folder) is not ".")
+            throw new BadInputException($"{folder} belongs to the project in {project}: name that folder.");
+        var isRoot = repository is null || Path.GetRelativePath(repository, folder) is ".";
+        return isRoot || parsed.GetValue(_workflow) is null
+            ? folder
+            : throw new BadInputException($"GitHub reads workflows only in the repository's root: name {repository}.");
+    }
+
+    /// <summary>Lists the check to require, what the jobs cost, and the command that chooses other jobs.</summary>
+    private string[] DescribeWorkflow(ParseResult parsed, string folder, ImmutableArray<string> jobs, bool isWritten)
+    {
         var (path, init) = folder is "."
             ? (WorkflowTemplate.Path, "init")
             : (Path.Combine(folder, WorkflowTemplate.Path), $"init {ShellWords.Quote(folder)}");
@@ -103,6 +126,8 @@ internal sealed partial class InitCommand
 
         var costs = WorkflowTemplate.ListCosts(jobs).Concat(jobs.Contains("fixed")
             ? ["The job fixed tests nothing until you record a fix with known-issue --fixed, or add a reproduction."]
+            : []).Concat(WorkflowTemplate.HasCheck(jobs)
+            ? [$"To block merges, require the status check \"{WorkflowTemplate.Check}\" in the branch's rules."]
             : []);
         if (parsed.GetValue(_jobs) is null)
             return ["To begin with one short job instead:", $"{replace} fixed", .. costs];

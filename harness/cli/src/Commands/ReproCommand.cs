@@ -184,10 +184,17 @@ internal sealed class ReproCommand
         var template = _cluster.Read(parsed, driver, plan, "repro") with { KnownIssues = known };
         if (parsed.GetValue(_bisect))
             ReferenceDefault.RefuseInBisection(template.Subject);
+        var name = parsed.GetValue(_against);
+        if (name is not null)
+            AgainstOptions.Check(name, driver.Driver);
+        var old = name is null
+            ? null
+            : new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
         var build = new Reproducer(template, _setup.Read(parsed), output)
         {
             Repeat = parsed.GetValue(_repeat),
-            IsInProof = parsed.GetValue(_against) is not null,
+            IsInProof = old is not null,
+            Old = old?.Repeat(template),
         };
         var session = new ReproSession(build, output, stop)
         {
@@ -195,16 +202,14 @@ internal sealed class ReproCommand
             BuildOptions = [.. ReplayCommand.ReproOptions(known.RecordIn(template.Subject))],
             Mark = new Provenance([template.Subject], Started: null).Mark,
         };
-        if (parsed.GetValue(_against) is not { } name)
+        if (old is null)
             return issues is [var only] ? await session.TryOneAsync(only) : await session.TryAllAsync(issues);
-        AgainstOptions.Check(name, driver.Driver);
-        var old = new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
         var request = _twins.Read(parsed, new RequestFiles([]), template.Subject, old.Node, build.Setup) with
         {
             BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, stop)),
         };
         using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, template.Store, output, stop);
-        var proof = new FixProof(session, build, build with { Template = old.Repeat(template) }, stop)
+        var proof = new FixProof(session, build, build with { Template = build.Old!, Old = null }, stop)
         {
             Compare = new ProofComparison(request, known, template.Store, queue, output).RunAsync,
             Project = ProjectOptions.FindSource(parsed) is null ? null

@@ -1,6 +1,8 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.Text;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -96,18 +98,59 @@ internal sealed class ApproveCommandTests : IDisposable
     public async Task Released_lines_are_replaced_and_the_rest_of_the_file_stays()
     {
         const string Other = "00000000000b changed s3 GetObject: gains etag; example: s3: GetObject {}";
-        const string Unused = "00000000000c changed redis GET: 1 -> 2; example: redis: GET k";
+        const string Unsent = "00000000000c changed redis GET: 1 -> 2; example: redis: GET k";
         const string Released = "5137613ad0a5 redis: COMMAND answers differently: 83 -> 84";
         var folder = Store("careful-u-126", $"{_folder}/twins");
-        await File.WriteAllTextAsync(Approved, $"\uFEFF# Why.\r\n{Released}\r\n{Other}\r\n{Unused}");
+        await File.WriteAllTextAsync(Approved, $"\uFEFF# Why.\r\n{Released}\r\n{Other}\r\n{Unsent}");
 
         var before = await RunAsync("judge", folder);
         await RunAsync("approve", folder);
 
         Assert.That(before.Code, Is.EqualTo(ExitCode.Invalid));
         Assert.That(before.Output, Does.Contain("approved.txt:2: this line is cut short or of an earlier release"));
-        Assert.That(await File.ReadAllTextAsync(Approved), Is.EqualTo($"# Why.\r\n{Other}\r\n{Reply}\r\n"));
+        Assert.That(
+            await File.ReadAllTextAsync(Approved), Is.EqualTo($"# Why.\r\n{Other}\r\n{Unsent}\r\n{Reply}\r\n"));
         Assert.That((await RunAsync("judge", folder)).Code, Is.EqualTo(ExitCode.Valid));
+    }
+
+    [Test]
+    public async Task A_list_keeps_its_link_its_mode_and_the_bytes_of_its_comments()
+    {
+        var (folder, real) = (Store("merged-1149", $"{_folder}/twins"), Path.Combine(_folder, "real.txt"));
+        byte[] comment = [.. "# caf"u8, 0xE9, (byte)'\n'];
+        await File.WriteAllBytesAsync(real, [.. comment, .. Encoding.UTF8.GetBytes($"{Reply}  # see the design\n")]);
+        await Checkout.RunAsync("chmod", "664", real);
+        File.CreateSymbolicLink(Approved, "real.txt");
+
+        await RunAsync("approve", folder);
+
+        Assert.That((await File.ReadAllBytesAsync(real))[..comment.Length], Is.EqualTo(comment));
+        Assert.That(await File.ReadAllLinesAsync(real), Has.Length.EqualTo(6).And.One.EndWith("# see the design"));
+        Assert.That((await Checkout.RunAsync("stat", "-c%a", real)).Output.Trim(), Is.EqualTo("664"));
+        Assert.That(new FileInfo(Approved).LinkTarget, Is.EqualTo("real.txt"));
+    }
+
+    [Test]
+    public async Task Two_commands_at_once_lose_no_line()
+    {
+        string[] folders = [Store("merged-1149", $"{_folder}/a"), Store("slip-two-groups-accepted", $"{_folder}/b")];
+
+        var runs = await Task.WhenAll(folders.Select(one => Task.Run(() => RunAsync("approve", one, "--looser"))));
+
+        var added = runs.SelectMany(run => run.Output.Split('\n')).Where(line => line is ['+', ..]).ToList();
+        Assert.That(added, Has.Count.GreaterThan(5).And.Some.Contain(" looser "));
+        Assert.That(await File.ReadAllLinesAsync(Approved), Is.SupersetOf(added.Select(line => line[2..])));
+    }
+
+    [Test]
+    public async Task Approve_resolves_a_conflict_in_a_list()
+    {
+        const string Other = "00000000000b changed s3 GetObject: gains etag; example: s3: GetObject {}";
+        await File.WriteAllTextAsync(Approved, $"<<<<<<< HEAD\n{Other}\n=======\n{Reply}\n>>>>>>> other\n");
+
+        await RunAsync("approve", Store("careful-u-126", $"{_folder}/twins"));
+
+        Assert.That(await File.ReadAllLinesAsync(Approved), Is.EqualTo([Other, Reply]));
     }
 
     [TestCase("missing", "holds no comparison")]
@@ -126,7 +169,7 @@ internal sealed class ApproveCommandTests : IDisposable
     }
 
     /// <summary>Writes a comparison with recorded lives and one changed reply.</summary>
-    private static string Store(string name, string folder)
+    internal static string Store(string name, string folder)
     {
         var log = RecordedChanges.Write(folder, RecordedChanges.ListLines(name));
         var lives = LifeLog.Judge(log, new(KnownIssueFile.ShippedIssues, []));

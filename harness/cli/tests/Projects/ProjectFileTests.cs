@@ -2,6 +2,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Projects;
@@ -123,6 +124,31 @@ internal sealed class ProjectFileTests : IDisposable
     }
 
     [Test]
+    public async Task Init_writes_no_list_and_no_second_project_below_the_first()
+    {
+        await CommandLineRun.OfAsync("init", _folder);
+        var (written, run) = (Directory.GetFileSystemEntries(_folder), await DryRunAsync());
+        var below = Directory.CreateDirectory(Path.Combine(_folder, "internal")).FullName;
+
+        (await CommandLineRun.OfAsync("init", below)).IsBadInput("belongs to the project");
+
+        Assert.That(written, Is.EqualTo([Project]));
+        Assert.That(run.Code, Is.Zero, run.Error);
+    }
+
+    [TestCase("true", "success success success", ExpectedResult = 0)]
+    [TestCase("false", "success skipped skipped", ExpectedResult = 0)]
+    [TestCase("true", "success success failure", ExpectedResult = 1)]
+    [TestCase("true", "success cancelled skipped", ExpectedResult = 1)]
+    [TestCase("", "failure skipped skipped", ExpectedResult = 1)]
+    public async Task<int> The_required_check_passes_only_if_all_jobs_did_or_no_code_changed(string code, string jobs)
+    {
+        var script = WorkflowTemplate.Format("o/r", "v1", ["fixed", "pull-request"]).Split("run: |")[^1];
+
+        return (await Checkout.RunAsync("env", $"CODE={code}", $"RESULTS={jobs}", "bash", "-ec", script)).Code;
+    }
+
+    [Test]
     public async Task Init_writes_nothing_for_bad_input()
     {
         (await CommandLineRun.OfAsync("init", _folder, "--workflow", "o/r@v1\nrun: x")).IsBadInput("OWNER/REPOSITORY");
@@ -139,6 +165,23 @@ internal sealed class ProjectFileTests : IDisposable
     [TestCase("{'k': [\r\n    'a' // why\r\n]}", "{'k': [\r\n    'b',\r\n    'a' // why\r\n]}")]
     public void A_value_is_added_and_the_rest_of_the_text_stays(string before, string after) => Assert.That(
         ProjectEditor.Append(before.Replace('\'', '"'), "k", ["b"]), Is.EqualTo(after.Replace('\'', '"')));
+
+    [TestCase("", true)]
+    [TestCase("||||||| base\n  'drop-known': [],\n", true)]
+    [TestCase("  'accept-rare': true,\n", false)]
+    public async Task A_conflict_of_two_recorded_fixes_is_resolved_and_no_other(string more, bool isResolved)
+    {
+        const string Start = "{\n  'known-issues': ['elastickv'],\n";
+        var text = $"{Start}<<<<<<< HEAD\n  'drop-known': ['U-70'],\n{more}=======\n  'drop-known': ['U-20'],\n"
+            + ">>>>>>> other\n}\n";
+        await File.WriteAllTextAsync(Project, text.Replace('\'', '"'));
+
+        await CommandLineRun.OfAsync("known-issue", "--fixed", "U-70", "--project", Project);
+
+        Assert.That(
+            (await File.ReadAllTextAsync(Project)).Replace('"', '\''),
+            Is.EqualTo(isResolved ? $"{Start}  'drop-known': ['U-70', 'U-20'],\n}}\n" : text));
+    }
 
     [Test]
     public async Task A_fix_is_recorded_once_and_its_entry_stays_listed()

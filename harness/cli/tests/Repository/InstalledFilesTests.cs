@@ -46,6 +46,8 @@ internal sealed class InstalledFilesTests : IDisposable
         store.MarkLatest(run);
         await File.WriteAllTextAsync(run.Kek, "key");
         await Checkout.RunAsync("git", "init", _folder);
+        if (own != ".gitignore")
+            await File.WriteAllTextAsync($"{Directory.CreateDirectory(At("store/base-results"))}/answers", "");
 
         Assert.That(
             await Checkout.RunAsync("git", "-C", _folder, "ls-files", "--others", "--exclude-per-directory=.gitignore"),

@@ -103,6 +103,19 @@ internal sealed class ReproSessionTests
     }
 
     [Test]
+    public async Task A_scenario_whose_faults_could_not_be_made_has_not_passed()
+    {
+        await using var output = new StringWriter();
+        var build = new Build("", Verdict.Valid) { LacksFaultOf = "start-guards" };
+
+        await ProveAsync(new("U-06", Verdict.Valid), build, Equal, output, "U-06");
+
+        var parts = $"{output}".ReplaceLineEndings(" ").Split("FIXED: ")[1].Split("Not tested in full: ");
+        Assert.That(parts[0], Does.Contain("sidecar-matrix").And.Not.Contain("start-guards"));
+        Assert.That(parts[1], Does.StartWith("start-guards (no kill"));
+    }
+
+    [Test]
     public async Task Bugs_with_one_root_are_proved_together()
     {
         await using var output = new StringWriter();
@@ -200,6 +213,8 @@ internal sealed class ReproSessionTests
     {
         public bool BreaksMore { get; init; }
 
+        public string? LacksFaultOf { get; init; }
+
         public Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop) => Task.FromResult(
             bugs.Contains(issue.Id, StringComparison.Ordinal)
                 ? new ReproResult(Verdict.Invalid, "") { IsNewViolation = BreaksMore }
@@ -207,6 +222,7 @@ internal sealed class ReproSessionTests
 
         public Task<ReproResult> RunWithoutAsync(
             string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop) =>
-            Task.FromResult(new ReproResult(otherwise, ""));
+            Task.FromResult(
+                new ReproResult(otherwise, "") { MissingFaults = scenario == LacksFaultOf ? ["kill"] : [] });
     }
 }

@@ -114,7 +114,8 @@ internal sealed record FeatureSurvey
             guess = FindMismatch(guess, schema)?.Guess ?? guess;
         }
 
-        return LacksKek(names, flags) ? GuessKek(guess, flags) : guess;
+        // Without a call that could use a second KEK, a flag's name is no sign of one.
+        return LacksKek(names, flags) && (isFound || guess != names) ? GuessKek(guess, flags) : guess;
     }
 
     private static Declaration GuessKek(Declaration names, IReadOnlySet<string> flags)

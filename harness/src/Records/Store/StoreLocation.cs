@@ -20,6 +20,9 @@ internal static class StoreLocation
 
         """;
 
+    /// <summary>The suite's other folders. A store named <see cref="Alternative"/> is ignored as a whole.</summary>
+    private const string Caches = "/base-results/\n/proof/\n/go-coverage/\n";
+
     /// <summary>The store of the working directory.</summary>
     public static string Default => Choose(".");
 
@@ -50,10 +53,18 @@ internal static class StoreLocation
     /// </summary>
     internal static void HideFromGit(string store, RunFolder run)
     {
-        var file = Path.Combine(store, IgnoreFile);
-        if (!File.Exists(file))
-            File.WriteAllText(file, Ignored);
-        else if (File.ReadAllText(file) != Ignored)
+        if (!HideFromGit(store))
             File.WriteAllText(Path.Combine(run.Root, IgnoreFile), "*\n");
+    }
+
+    /// <summary>Makes git ignore the suite's files in a store. Returns false if the user's file decides that.</summary>
+    internal static bool HideFromGit(string store)
+    {
+        var file = Path.Combine(store, IgnoreFile);
+        var wanted = Ignored + (new DirectoryInfo(store).Name == Alternative ? "*\n" : Caches);
+        var text = File.Exists(file) ? File.ReadAllText(file) : null;
+        if (text is null or Ignored)
+            File.WriteAllText(file, text = wanted);
+        return text == wanted;
     }
 }

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary>One approved change: <c>DIGEST DIRECTION SUBJECT: ITEM | ITEM; example: EXAMPLE</c>.</summary>
+/// <summary>
+/// One approved change: <c>DIGEST DIRECTION SUBJECT: ITEM | ITEM; now: VALUE; example: EXAMPLE; requests: JSON</c>. The
+/// values and the requests are optional, and a comment may follow.
+/// </summary>
 /// <param name="Digest">Covers the direction, the subject and the base's outcome in the example.</param>
 /// <param name="Subject">The call, query or operation; empty for a rewording or a new fact in a report.</param>
 /// <param name="Items">The inputs, facts or words that are approved.</param>
@@ -17,6 +20,16 @@ internal sealed partial record ApprovalLine(
     public const int DigestLength = 12;
 
     private const string Separator = " | ", ExampleMark = "; example: ", Arrow = "\" -> \"";
+    private const string ValuesMark = "; now: ", RequestsMark = "; requests: ";
+
+    /// <summary>What the approved build shows in the example of a life. The line counts only while it does.</summary>
+    public ImmutableArray<string> Values { get; init; } = [];
+
+    /// <summary>All that is needed to send the example of a client's request again; null for other examples.</summary>
+    public string? Requests { get; init; }
+
+    /// <summary>Names the example in a report.</summary>
+    public string Key => $"{Digest} {Example}{FormatValues()}";
 
     /// <summary>The protocol of an example that is a request; null for a life.</summary>
     public string? Protocol => Example.Split(": ", 2) is [var name, _] && name.All(char.IsAsciiLetterOrDigit)
@@ -28,10 +41,15 @@ internal sealed partial record ApprovalLine(
 
     [GeneratedRegex(
         @"^(?<digest>[0-9a-f]{12})\s+(?<direction>halts|looser|stricter|changed|reworded)( (?<subject>.*?))??: "
-            + "(?<items>.+); example: (?<example>.+)$",
+            + "(?<items>.+?)(; now: (?<values>.+?))?; example: (?<example>.+?)(; requests: (?<requests>[{].+?[}]))?"
+            + "( #(?![0-9a-f]{6}($|[ ;]))(?<comment>.*))?$",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Form { get; }
+
+    /// <summary>Matches the start of a comment. A shortened text ends in a digest, which looks similar.</summary>
+    [GeneratedRegex(" #(?![0-9a-f]{6}$)", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex CommentMark { get; }
 
     public static string Spell(Direction direction) => direction.ToString().ToLowerInvariant();
 
@@ -42,7 +60,7 @@ internal sealed partial record ApprovalLine(
         direction,
         Clean(subject).Replace(": ", " ", StringComparison.Ordinal),
         [.. items.Select(Clean).Distinct(StringComparer.Ordinal)],
-        Clean(example));
+        CommentMark.Replace(Clean(example), "#"));
 
     /// <summary>Returns null if the text does not have this form.</summary>
     public static ApprovalLine? Parse(string? text) => Form.Match(Squeeze(text ?? "")) is { Success: true } line
@@ -52,7 +70,14 @@ internal sealed partial record ApprovalLine(
             line.Groups["subject"].Value,
             [.. line.Groups["items"].Value.Split(Separator)],
             line.Groups["example"].Value)
+        {
+            Values = [.. line.Groups["values"].Value.Split(Separator, StringSplitOptions.RemoveEmptyEntries)],
+            Requests = line.Groups["requests"] is { Success: true } requests ? requests.Value : null,
+        }
         : null;
+
+    /// <summary>Returns the comment at the end of a line, without its mark; empty if there is none.</summary>
+    public static string ReadComment(string text) => Form.Match(Squeeze(text)).Groups["comment"].Value.Trim();
 
     public static string Hash(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..DigestLength];
@@ -60,7 +85,8 @@ internal sealed partial record ApprovalLine(
     /// <summary>Makes a node's text fit for a line, so that it is read back as one item.</summary>
     public static string Clean(string text) => $" {Squeeze(PrintableText.Of(text))} "
         .Replace("| ", "/ ", StringComparison.Ordinal).Replace(ExampleMark, ", example: ", StringComparison.Ordinal)
-        .Trim();
+        .Replace(ValuesMark, ", now: ", StringComparison.Ordinal)
+        .Replace(RequestsMark, ", requests: ", StringComparison.Ordinal).Trim();
 
     /// <summary>Formats the item of a rewording.</summary>
     public static string FormatWords(IEnumerable<string> old, IEnumerable<string> now) =>
@@ -73,7 +99,7 @@ internal sealed partial record ApprovalLine(
         foreach (var line in lines)
         {
             if (joined.FindIndex(line.IsSameChange) is >= 0 and var at)
-                joined[at] = joined[at].With(line.Items);
+                joined[at] = joined[at].With(line);
             else
                 joined.Add(line);
         }
@@ -83,6 +109,21 @@ internal sealed partial record ApprovalLine(
 
     public ApprovalLine With(IEnumerable<string> items) =>
         this with { Items = [.. Items.Union(items, StringComparer.Ordinal)] };
+
+    /// <summary>Adds the items of another line, and its values if they are of the same example.</summary>
+    public ApprovalLine With(ApprovalLine other) =>
+        With(other.Items).WithValues(other.Example == Example ? other.Values : []);
+
+    public ApprovalLine WithValues(IEnumerable<string> values) => this with
+    {
+        Values = [.. Values.Union(values.Select(Clean).Where(value => value is not ""), StringComparer.Ordinal)],
+    };
+
+    /// <summary>Checks whether the example still has an approved item, the base's outcome and all new values.</summary>
+    /// <param name="changes">The lines that would approve the changes which the example shows now.</param>
+    public bool IsShownBy(IReadOnlyCollection<ApprovalLine> changes) =>
+        changes.Any(one => HasSameExample(one) && one.Items.Any(item => Names(one.Direction, one.Subject, item)))
+        && !Values.Except(changes.SelectMany(one => one.Values), StringComparer.Ordinal).Any();
 
     public bool Names(Direction direction, string subject, string item) =>
         Direction == direction && Subject == subject && Items.Contains(item, StringComparer.Ordinal);
@@ -98,7 +139,10 @@ internal sealed partial record ApprovalLine(
             || Items.Any(one => other.Items.Any(second => Includes(one, second) || Includes(second, one))));
 
     public override string ToString() =>
-        $"{Digest} {Title}: {string.Join(Separator, Items)}{ExampleMark}{Example}";
+        $"{Digest} {Title}: {string.Join(Separator, Items)}{FormatValues()}{ExampleMark}{Example}"
+        + (Requests is null ? "" : RequestsMark + Requests);
+
+    private string FormatValues() => Values.IsEmpty ? "" : ValuesMark + string.Join(Separator, Values);
 
     private static string Squeeze(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

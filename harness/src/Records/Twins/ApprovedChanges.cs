@@ -3,94 +3,131 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary>A file of intended changes, with one <see cref="ApprovalLine"/> for each.</summary>
+/// <summary>The intended changes: the <see cref="ApprovalLine"/>s of a folder's files, or of a single list.</summary>
 /// <remarks>
-/// The item of a changed reply names the base's outcome, so it stops matching once the base has the change. The item of
-/// a life is wider, so its line counts only while its example shows the change, which the lives decide.
+/// A line counts only while its example shows the change, and expires only once its example has run without showing
+/// it. The lives decide that for their examples, and the comparison of answers for requests.
 /// </remarks>
-internal sealed class ApprovedChanges
+internal sealed class ApprovedChanges(string path, ImmutableArray<ApprovalFile> files)
 {
-    private readonly string[] _texts;
-
+    /// <summary>Reads a single list.</summary>
     /// <exception cref="MalformedInputException">A line is not one that the suite printed.</exception>
     public ApprovedChanges(string path, string text)
+        : this(path, [ApprovalFile.ParseList(path, text)])
     {
-        (Path, _texts) = (path, text.ReplaceLineEndings("\n").Split('\n'));
-        if (Array.FindIndex(_texts, line => !IsComment(line) && !HasDigest(line)) is >= 0 and var at)
-            throw new MalformedInputException(path, at + 1, "not an approval: remove it, and let approve write it");
-        Lines = [.. _texts.Select(ApprovalLine.Parse).OfType<ApprovalLine>()];
     }
 
-    public string Path { get; }
+    /// <summary>The list, or the folder with a final slash.</summary>
+    public string Path => path;
 
-    public ImmutableArray<ApprovalLine> Lines { get; }
+    public ImmutableArray<ApprovalFile> Files => files;
+
+    public ImmutableArray<ApprovalLine> Lines { get; } = [.. files.SelectMany(file => file.Lines)];
+
+    /// <summary>Whether this release can run the example of a line.</summary>
+    public Predicate<ApprovalLine> CanRun { get; init; } = _ => true;
+
+    /// <summary>Checks whether a line's example has run, and no longer shows its change.</summary>
+    public static bool HasExpired(ApprovalLine line, TwinReport report) =>
+        report.ExpiredExamples.Contains(line.Key, StringComparer.Ordinal) && !IsFoundAgain(line, report.Differences);
 
     /// <summary>Checks whether the lines name every item of a changed reply, or the lives have accepted it.</summary>
-    public bool Covers(TwinDifference difference) => difference.IsOfLife
+    /// <param name="shown">The keys of the lines whose requests have shown their change.</param>
+    public bool Covers(TwinDifference difference, IEnumerable<string>? shown = null) => difference.IsOfLife
         ? difference.IsApproved
-        : difference.Line is { } wanted
-            && wanted.Items.All(item => Lines.Any(line => line.Names(wanted.Direction, wanted.Subject, item)));
+        : Names(Lines.Where(line => Counts(line, [difference], shown ?? [])), difference);
 
     /// <summary>Marks the approved differences, and names the lines that approve nothing.</summary>
     public TwinReport ApplyTo(TwinReport report)
     {
-        report = report with
+        var counting = ListCounting(report);
+        var notes = files.SelectMany(file => ListProblems(file, report));
+        return report with
         {
-            Differences = [.. report.Differences.Select(one => one with { IsApproved = Covers(one) })],
-            ApprovalFile = Path,
+            Differences = ImmutableArray.CreateRange(
+                report.Differences, one => one.IsOfLife ? one : one with { IsApproved = Names(counting, one) }),
+            ApprovalFile = path,
+            Notes = [.. report.Notes.Union(notes, StringComparer.Ordinal)],
         };
-        var notes =
-            from line in _texts.Index()
-            let problem = FindProblem(line.Item, report)
-            where problem is not null
-            select $"{Path}:{line.Index + 1}: {problem}";
-        return report with { Notes = [.. report.Notes.Union(notes, StringComparer.Ordinal)] };
+    }
+
+    /// <summary>Lists the report's lines that have to be written for its changes to be approved.</summary>
+    public List<ApprovalLine> ListMissing(TwinReport report)
+    {
+        var counting = ListCounting(report);
+
+        // The lives of merged shards cannot be decided again, so their lines are looked for.
+        var open = report.Differences.Where(one => one is { Fixes: null, Line: not null })
+            .Where(one => !Names(one is { IsOfLife: true, IsApproved: false } ? ListAlike(one.Line!) : counting, one))
+            .Select(one => one.Line!).ToList();
+        return [.. report.ListApprovals().Where(line => open.Exists(line.IsSameChange))];
+
+        IEnumerable<ApprovalLine> ListAlike(ApprovalLine wanted) =>
+            counting.Where(line => line.Protocol is null && line.IsShownBy([wanted]));
     }
 
     /// <summary>
-    /// Returns the file's text with a line for each of the report's changes, and without the lines that have expired.
-    /// Comments stay, and so do the lines about which the report says nothing.
+    /// Returns the text of a single list with the missing lines, and without expired lines and the marks of a git
+    /// conflict. Comments stay, and so do the lines about which the report says nothing.
     /// </summary>
     /// <param name="addsLooser">Whether lost guards are approved too.</param>
-    public string Update(TwinReport report, bool addsLooser)
+    public string Update(TwinReport report, bool addsLooser) =>
+        Update(report, ListMissing(report).Where(line => addsLooser || line.Direction != Direction.Looser));
+
+    /// <inheritdoc cref="Update(TwinReport, bool)"/>
+    public string Update(TwinReport report, IEnumerable<ApprovalLine> added)
     {
-        var texts = _texts.Where(text => FindProblem(text, report) is null).ToList();
+        var texts = files.SelectMany(file => file.Rows)
+            .Where(row => row.Line is { } line ? !HasExpired(line, report) : row.Problem is null)
+            .Select(row => row.Text).ToList();
         while (texts is [.., ""])
             texts.RemoveAt(texts.Count - 1);
-        foreach (var wanted in report.ListApprovals().Where(line => addsLooser || line.Direction != Direction.Looser))
+        foreach (var wanted in added)
         {
-            var lines = texts.ConvertAll(ApprovalLine.Parse);
-            var at = lines.FindIndex(line => line?.IsSameChange(wanted) == true
-                && (wanted.Protocol is not null || line.HasSameExample(wanted)));
+            var at = texts.FindIndex(text => ApprovalLine.Parse(text) is { } line && line.IsSameChange(wanted)
+                && line.HasSameExample(wanted));
             if (at < 0)
+            {
                 texts.Add($"{wanted}");
-            else if (wanted.Items.Except(lines[at]!.Items, StringComparer.Ordinal).Any())
-                texts[at] = $"{lines[at]!.With(wanted.Items)}";
+                continue;
+            }
+
+            var comment = ApprovalLine.ReadComment(texts[at]) is not "" and var words ? $" # {words}" : "";
+            texts[at] = $"{wanted.With(ApprovalLine.Parse(texts[at])!.Items)}{comment}";
         }
 
         return string.Concat(texts.Select(text => $"{text}\n"));
     }
 
-    private static bool IsComment(string text) => text.TrimStart() is "" or ['#', ..];
+    private static bool Names(IEnumerable<ApprovalLine> lines, TwinDifference difference) =>
+        difference.Line is { } wanted
+        && wanted.Items.All(item => lines.Any(line => line.Names(wanted.Direction, wanted.Subject, item)));
 
-    private static bool HasDigest(string text) => text.Trim().Split(' ', '\t')[0] is
-    { Length: ApprovalLine.DigestLength } digest && digest.All(char.IsAsciiHexDigitLower);
+    /// <summary>Checks whether a changed reply has a line's very example.</summary>
+    private static bool IsFoundAgain(ApprovalLine line, IEnumerable<TwinDifference> differences) =>
+        line.Protocol is not null && differences.Any(one => one.Line?.HasSameExample(line) == true);
 
-    private static string? FindProblem(string text, TwinReport report) => ApprovalLine.Parse(text) switch
+    private static bool Counts(ApprovalLine line, IEnumerable<TwinDifference> differences, IEnumerable<string> shown) =>
+        line.Requests is null || shown.Contains(line.Key, StringComparer.Ordinal) || IsFoundAgain(line, differences);
+
+    private List<ApprovalLine> ListCounting(TwinReport report) =>
+        [.. Lines.Where(line => !HasExpired(line, report) && Counts(line, report.Differences, report.ShownExamples))];
+
+    private IEnumerable<string> ListProblems(ApprovalFile file, TwinReport report)
     {
-        _ when IsComment(text) => null,
-        null => "this line is cut short or of an earlier release, and approves nothing; approve replaces it",
-        var line when HasExpired(line, report) => "its example no longer shows that change; approve removes it",
-        _ => null,
-    };
-
-    private static bool HasExpired(ApprovalLine line, TwinReport report)
-    {
-        if (line.Protocol is null)
-            return report.ExpiredExamples.Contains($"{line.Digest} {line.Example}", StringComparer.Ordinal);
-
-        // Only a whole comparison of the example's protocol shows that a reply no longer differs.
-        return report.Doubts.IsEmpty && report.Protocols.Any(one => one.Name == line.Protocol)
-            && !report.Differences.Any(one => one.Line?.IsSameChange(line) == true);
+        // A change's file stays whole while any of its lines counts.
+        var isRemoved = file.IsList || file.Lines.All(line => HasExpired(line, report));
+        return
+            from row in file.Rows.Index()
+            let problem = row.Item.Line switch
+            {
+                null => row.Item.Problem,
+                var line when !CanRun(line) => "its example cannot be run, so it approves nothing: remove it",
+                var line when isRemoved && HasExpired(line, report) =>
+                    "its example no longer shows that change; approve removes it",
+                _ => null,
+            }
+            where problem is not null
+            select $"{file.Path}:{row.Index + 1}: {problem}";
     }
 }

@@ -20,7 +20,7 @@ internal static class DifferenceGroups
         foreach (var one in differences.OrderBy(one => (one.Like is not null, one.Inside is not null, !one.IsOfLife)))
         {
             var bug = one.IsForReview
-                ? groups.Find(group => group.Exists(other => other.Line!.IsSameChange(one.Line!)))
+                ? groups.Find(group => group.Exists(other => IsSameChange(other, one)))
                 : groups.Find(group => IsSame(group[0], one)) ?? groups.Find(group => Explains(group[0], one));
             if (bug is not null)
                 bug.Add(one);
@@ -36,6 +36,13 @@ internal static class DifferenceGroups
         one.IsOfLife || one.IsForReview || IsRewording(one) || one.IsOutage
             ? null
             : one.Operation.Split(' ')[0];
+
+    /// <summary>A new refusal is one change, also where it takes the place of other refusals.</summary>
+    public static bool IsSameChange(TwinDifference one, TwinDifference other) => one.Line!.IsSameChange(other.Line!)
+        || (IsNewRefusal(one) && IsNewRefusal(other) && one.Candidate == other.Candidate);
+
+    private static bool IsNewRefusal(TwinDifference one) =>
+        one is { IsOfLife: true, Direction: Direction.Stricter or Direction.Reworded };
 
     private static bool IsSame(TwinDifference first, TwinDifference other) => first.Returns == other.Returns
         && ((first.Returns ?? first.Fixes) is not null

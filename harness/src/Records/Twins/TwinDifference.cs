@@ -91,7 +91,11 @@ internal sealed record TwinDifference(
     public string? Inside { get; init; }
 
     /// <summary>The line that approves this change in an approvals file; null if none can or must.</summary>
-    public string? Approval { get => ExitTable.MayBeExcused(Severity) ? _approval : null; init => _approval = value; }
+    public string? Approval
+    {
+        get => ExitTable.MayBeExcused(Severity) && ConfirmedBy is null ? _approval : null;
+        init => _approval = value;
+    }
 
     /// <summary>Whether a node has crashed or hung, or a fixed bug is back, which no changed reply explains.</summary>
     [JsonIgnore]

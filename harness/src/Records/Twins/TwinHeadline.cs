@@ -58,6 +58,7 @@ internal static class TwinHeadline
             _ when all.Find(one => one.IsApproved) is { } approved =>
                 $"{subject} changes answers as approved: {approved.Cause}{more}",
             _ when fixes.Any() => $"{subject} fixes {string.Join(", ", fixes)}, and no other change needs a review",
+            { ConfirmedBy: not null } first => $"{subject} corrects answers: {first.Cause}{more}",
             var first => $"{subject} is only safer or has new features: {first.Cause}{more}",
         };
     }

@@ -49,7 +49,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowsSharedExits { get; init; }
 
-    /// <summary>The file of approved changes; null if none was named.</summary>
+    /// <summary>The file of approved changes, or their folder with a final slash; null if none was named.</summary>
     public string? ApprovalFile { get; init; }
 
     public ImmutableArray<TwinProtocol> Protocols { get; init; } = [];
@@ -73,8 +73,11 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasUnconfirmed { get; init; }
 
-    /// <summary>The digest and the life of each approval whose example no longer shows its change.</summary>
+    /// <summary>The key of each approval whose example has run, and no longer shows its change.</summary>
     public ImmutableArray<string> ExpiredExamples { get; init; } = [];
+
+    /// <summary>The key of each approval whose requests were sent again, and still show its change.</summary>
+    public ImmutableArray<string> ShownExamples { get; init; } = [];
 
     /// <summary>The folder that the report was read from or written to.</summary>
     [JsonIgnore]
@@ -171,6 +174,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         Notes = Notes.AddRange(other.Notes),
         ErrorShares = ErrorShares.AddRange(other.ErrorShares),
         ExpiredExamples = ExpiredExamples.AddRange(other.ExpiredExamples),
+        ShownExamples = ShownExamples.AddRange(other.ShownExamples),
         HasUnconfirmed = HasUnconfirmed || other.HasUnconfirmed,
     };
 
@@ -240,6 +244,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         _ when Fails(difference) => difference.IsForReview && Baseline != Clear ? ReportItem.Review : "failed",
         { Fixes: { } id } => $"fixes {id}",
         { IsApproved: true } => "approved",
+        { ConfirmedBy: not null } => "corrected",
         { SharedExit: not null } => "also in the base",
         { IsUnconfirmed: true } => "unconfirmed",
         { Direction: Direction.New } => "new",
@@ -255,7 +260,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     {
         _ when !Fails(difference) => null,
         { SharedExit: { } signature } => ("If it is a known bug, give its known issue this signature", signature),
-        _ when FindBroken() is not null => null,
+        _ when FindBroken() is not null || ApprovalFile is [.., '/'] => null,
         { Line: { } own } when ListApprovals().FirstOrDefault(own.IsSameChange) is { } line =>
             ($"If it is intended, add this line to {ApprovalFile ?? "a file for --approved-changes"}", $"{line}"),
         _ => null,
@@ -280,7 +285,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     private bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)
         && (difference is { IsApproved: true } or { Fixes: not null } or { Excuse: not null }
-            || (Baseline != Clear && difference.Direction is Direction.Safer or Direction.New));
+            || (Baseline != Clear
+                && difference is { Direction: Direction.Safer or Direction.New } or { ConfirmedBy: not null }));
 
     private IEnumerable<string> FormatAll() => new TwinItems(this).List()
         .SelectMany(item => ItemText.FormatWhole(FormatTitle(item), item).Prepend(""))

@@ -7,9 +7,10 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Features;
 internal sealed class FeatureSurveyTests
 {
     [Test]
-    public void A_build_without_the_features_is_asked_for_nothing()
+    public void A_build_without_the_features_is_asked_for_nothing(
+        [Values("raftId", "kekFileAllowGroupRead", "kekLegacyFormat")] string flag)
     {
-        var survey = Take([], ["kekFile"], "RotateDEK()", "GetSidecarState()");
+        var survey = Take([], ["kekFile", flag], "RotateDEK()", "GetSidecarState()");
 
         Assert.That(survey.Expected, Is.Empty);
         Assert.That(survey.Hints, Is.Empty);

@@ -81,7 +81,8 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
     public (Direction, int) Rank => (Direction, IsViolation ? LifeViolations.Rank(Now) : LifeViolations.All.Length);
 
     /// <summary>The line that approves this item, with this life as its example.</summary>
-    public ApprovalLine Line => ApprovalLine.Create(Direction, Subject, [Item], $"{Life}", Old);
+    public ApprovalLine Line => ApprovalLine.Create(Direction, Subject, [Item], $"{Life}", Old)
+        .WithValues(Direction == Direction.Reworded ? [] : [Now]);
 
     public static LifeChange OfViolation(LifeTrial trial, string violation) =>
         new(trial, Direction.Broken, LifeViolations.Split(violation).Kind, violation)

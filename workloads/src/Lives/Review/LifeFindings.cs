@@ -106,8 +106,8 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         {
             return line.Protocol is not null ? true
                 : !_records.TryGetValue(line.Example, out var record) ? null
-                : Review(record).Findings.Any(one => one is { IsDismissed: false, Change: var change }
-                    && line.Names(change.Direction, change.Subject, change.Item) && line.HasSameExample(change.Line));
+                : line.IsShownBy([.. Review(record).Findings
+                    .Where(one => !one.IsDismissed).Select(one => one.Change.Line)]);
         }
     }
 

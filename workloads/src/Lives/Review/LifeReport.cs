@@ -82,7 +82,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
             HasUnconfirmed = open is not [],
             NotCompared = [.. summary.NotCompared, .. Label([.. uncompared, .. ListLeftOut(steps, all)])],
             Notes = [.. summary.Notes, .. Label(ListNotes(all))],
-            ExpiredExamples = [.. expired.Select(line => $"{line.Digest} {line.Example}")],
+            ExpiredExamples = [.. expired.Select(line => line.Key)],
         };
     }
 
@@ -178,7 +178,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
         var known = all.Find(one => one.ApprovedBy is not null && one.Change.Entry == change.Entry)?.ApprovedBy;
         return described with
         {
-            Approval = $"{(known ?? change.Line).With(described.Items)}",
+            Approval = $"{entry.Aggregate(known ?? change.Line, (line, one) => line.With(one.Change.Line))}",
             IsApproved = first.ApprovedBy is not null,
         };
     }

@@ -37,6 +37,10 @@ internal sealed partial class StepComparison
     [GeneratedRegex(@"^[rs]\.[0-9]", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Value { get; }
 
+    /// <summary>Matches the leftovers that are not the sidecar's content.</summary>
+    [GeneratedRegex("^(the file|exit code) ", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex FileOrCode { get; }
+
     /// <param name="keysBefore">The candidate's <see cref="DigestKeys"/> before the step; null if unknown.</param>
     /// <param name="ignored">What the changes of earlier steps hide.</param>
     public static List<LifeChange> List(
@@ -152,10 +156,26 @@ internal sealed partial class StepComparison
         if (_spared is not [] && _course.Runs)
             return [.. changes, SpareHarm()];
         var oneSided = old.Keys.Union(now.Keys).Except(old.Keys.Intersect(now.Keys)).Select(read => read.Name);
-        var facts = new FactChanges(_trial, Subject, _ignored, [.. oneSided]).List();
+        var facts = new FactChanges(_trial, Subject, _ignored, [.. oneSided]).List()
+            .Where(one => !IsEffect(one) && !IsLostByBase(one));
         return [.. changes, .. facts.Select(one =>
             one with { Fixes = bugs.FindCorrection(Life, one.Field, one.Old, one.Now)?.Id })];
     }
+
+    /// <summary>
+    /// Checks whether a fact only means that the candidate refuses a start sooner: with another text, and before it
+    /// has touched the sidecar or replayed the log. A lost row or file is no such effect.
+    /// </summary>
+    private bool IsEffect(LifeChange fact) =>
+        (_old.Exit, _now.Exit) is ({ } old, { } now) && old != now && !_now.HasCrashed
+        && _old[LifeOutcome.Leftovers].Contains(LifeOutcome.ChangedByStart)
+        && _now[LifeOutcome.Leftovers] is { Count: > 0 } left && !left.Contains(LifeOutcome.ChangedByStart)
+        && (fact.Field == LifeOutcome.Rows ? fact.Old is ""
+            : fact.Field == LifeOutcome.Leftovers && !FileOrCode.IsMatch(fact.Old + fact.Now));
+
+    /// <summary>A base that has lost values is no reference for which rows there are.</summary>
+    private bool IsLostByBase(LifeChange fact) => fact is { Field: LifeOutcome.Rows, Old: "" }
+        && _old[LifeOutcome.Violations].Overlaps([LifeViolations.LostSet, LifeViolations.LostPut]);
 
     private LifeChange SpareHarm() => new(_trial, Direction.Safer, Subject, NameInput(Direction.Safer))
     {

@@ -61,6 +61,10 @@ internal static class UpstreamNodeDefects
         new RegistrationPassesBarrier(),
     ];
 
+    /// <summary>Each takes the place of the bug that it names, and does harm in the state that it opens.</summary>
+    public static ImmutableArray<Plantable> HarmfulFixes { get; } =
+        [new CompactedGapSkipped(), new RotationLiftsEpochGuards()];
+
     /// <summary>
     /// Bugs of elastickv that no scenario reproduces reliably. Each is named by its issue id, such as <c>U-67</c>.
     /// </summary>

@@ -4,7 +4,6 @@ using System.CommandLine.Parsing;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -140,8 +139,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     /// </summary>
     private static string[] NameStore(ProjectFile project, ParseResult parsed)
     {
-        var store = project.Entries.FirstOrDefault(entry => entry.Key.Option == StoreOption)?.Values[0]
-            ?? Path.Combine(project.Folder, StoreLocation.Choose(project.Folder));
+        var store = project.Store;
         if (Path.GetRelativePath(".", store) is var relative && char.IsLetter(relative[0]))
             store = relative;
         if (Has(parsed, StoreOption))
@@ -151,7 +149,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         {
             _ when namesRun || IsGiven(parsed, "--shipped") || IsGiven(parsed, "--fixed") => [],
             "archive" => [store],
-            "judge" or "approve" or "explain" or "shrink" or "known-issue" or "formats" => [$"{store}/latest"],
+            "judge" or "explain" or "shrink" or "known-issue" or "formats" => [$"{store}/latest"],
             _ => [],
         };
     }

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -15,11 +14,8 @@ internal sealed class TwinOptions
         Description = "With --against, a changed answer fails unless it is approved.",
     };
 
-    private readonly Option<string?> _approved = new(ApprovalsOption.Flag)
-    {
-        Description = "With --against, the file of intended changes, which approve writes.",
-        HelpName = "FILE",
-    };
+    private readonly ApprovalsOption _approved =
+        new("With --against, the folder or file of intended changes, which approve writes.");
 
     public IEnumerable<Option> All => [_same, _approved];
 
@@ -31,12 +27,9 @@ internal sealed class TwinOptions
             throw new BadInputException(
                 $"{_same.Name} needs a base: add --against to twins, pull-request or nightly.");
         var inputs = files.Texts.Select((text, at) => (Name: $"twins-requests-{at + 1}.txt", Text: text)).ToList();
-        ApprovedChanges? approved = null;
-        if (against is not null && parsed.GetValue(_approved) is { } file)
-        {
-            inputs.Add(("twins-approved-changes.txt", OptionFile.Read(_approved, file)));
-            approved = new ApprovedChanges(file, inputs[^1].Text);
-        }
+        var approved = against is null ? null : _approved.Read(parsed);
+        if (approved is not null)
+            inputs.Add(("twins-approved-changes.txt", string.Concat(approved.Lines.Select(line => $"{line}\n"))));
 
         return new TwinRequest(node, against, setup)
         {

@@ -92,17 +92,18 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
             session.Print($"The new build also seems to fix {string.Join(", ", others)}. Prove each with repro.");
         var rest = report with { Differences = [] };
         var worst = new ReproResult(rest.Verdict, rest.Describe());
+        var results = new OrderedDictionary<string, ReproResult>(StringComparer.Ordinal);
 
         // A step without a result must not keep a later one from finding a violation.
         foreach (var scenario in plan.Scenarios.TakeWhile(_ => worst.Verdict != Verdict.Invalid))
         {
-            var result = await build.RunWithoutAsync(scenario, gone, stop);
+            var result = results[scenario] = await build.RunWithoutAsync(scenario, gone, stop);
             worst = result.Verdict > worst.Verdict ? result : worst;
         }
 
         if (worst.Verdict != Verdict.Invalid && report.Verdict == Verdict.Invalid)
             return AskForReview(gone[0], report, worst);
-        return worst.Verdict == Verdict.Valid ? Accept(gone, plan) : Reject(gone[0], worst);
+        return worst.Verdict == Verdict.Valid ? Accept(gone, results) : Reject(gone[0], worst);
     }
 
     private static IEnumerable<string> ListSteps(ProofPlan plan)
@@ -164,7 +165,7 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         return failed.Verdict;
     }
 
-    private Verdict Accept(List<KnownIssue> gone, ProofPlan plan)
+    private Verdict Accept(List<KnownIssue> gone, OrderedDictionary<string, ReproResult> scenarios)
     {
         var ids = JoinIds(gone, ",");
         var record = ShellWords.Join([Executable.Name, "known-issue", "--fixed", ids, .. Project ?? []]);
@@ -176,8 +177,12 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
                 : $"Next, record it in {ProjectFile.Name}: {record}");
         }
 
-        var passed = string.Join(", ", plan.Scenarios.Prepend("the comparison with the old one"));
-        session.End($"FIXED: {gone[0].Id} is gone, and the new build passes {passed}");
+        var isWhole = scenarios.ToLookup(one => one.Value.MissingFaults is []);
+        var passed = string.Join(", ", isWhole[true].Select(one => one.Key).Prepend("the comparison with the old one"));
+        var gaps = string.Join(", ", isWhole[false].Select(one =>
+            $"{one.Key} (no {string.Join(" or ", one.Value.MissingFaults)} could be made)"));
+        session.End($"FIXED: {gone[0].Id} is gone, and the new build passes {passed}"
+            + (gaps is "" ? "" : $". Not tested in full: {gaps}"));
         return Verdict.Valid;
     }
 }

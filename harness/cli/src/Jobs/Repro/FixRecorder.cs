@@ -31,9 +31,14 @@ internal static class FixRecorder
         var recorded = KnownIssueLists.SplitIds(ReadKey(project, ProjectKey.DropKnown));
         var added = issues.Select(issue => issue.Id).Except(recorded, StringComparer.Ordinal).ToList();
         var name = Path.GetRelativePath(".", project.FullName);
+        var isChanged = Write(project.FullName, added);
         if (added.Count == 0)
-            return [$"{name} already marks {string.Join(", ", issues.Select(issue => issue.Id))} as fixed."];
-        Write(project.FullName, added);
+        {
+            return isChanged
+                ? [$"Resolved the conflict in {name}, with the fixes of both branches. Commit that file."]
+                : [$"{name} already marks {string.Join(", ", issues.Select(issue => issue.Id))} as fixed."];
+        }
+
         return
         [
             $"Marked {string.Join(", ", added)} as fixed in {name}. Commit that file with your fix.",
@@ -46,18 +51,24 @@ internal static class FixRecorder
     private static string[] ReadKey(ProjectFile project, string key) =>
         [.. project.Entries.Where(entry => entry.Key.Name == key).SelectMany(entry => entry.Values)];
 
-    private static void Write(string path, List<string> ids)
+    /// <summary>Returns whether the file has changed.</summary>
+    private static bool Write(string path, List<string> ids)
     {
         try
         {
             path = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
-            var text = ProjectEditor.Append(ConfigFile.ReadText(path), ProjectKey.DropKnown, ids);
+            var before = ConfigFile.ReadText(path);
+            var text = ProjectConflict.Resolve(before);
+            text = ids is [] ? text : ProjectEditor.Append(text, ProjectKey.DropKnown, ids);
+            if (text == before)
+                return false;
             AtomicFile.Write(path, stream =>
             {
                 if (!OperatingSystem.IsWindows() && stream is FileStream draft)
                     File.SetUnixFileMode(draft.SafeFileHandle, File.GetUnixFileMode(path));
                 stream.Write(Encoding.UTF8.GetBytes(text));
             });
+            return true;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

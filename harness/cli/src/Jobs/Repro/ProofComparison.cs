@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 
@@ -36,6 +37,7 @@ internal sealed class ProofComparison(
             FindRequests = new ReproFiles(known).FindRequests,
         };
         var folder = OutputFolder.CreateNamed(Path.Combine(store, "proof"));
+        StoreLocation.HideFromGit(store);
         var session = new TwinSession(comparison, folder, queue, output);
         await using var progress = QueueProgress.Start(session.Progress, comparison.ExpectedDuration, queue);
         return await session.RunAsync(stop);

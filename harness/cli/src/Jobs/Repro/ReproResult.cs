@@ -19,6 +19,9 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>Whether the run failed with an unknown violation instead of the targeted bug.</summary>
     public bool IsNewViolation { get; init; }
 
+    /// <summary>The faults that a scenario without a violation could not make, so that it has not passed.</summary>
+    public IReadOnlyList<string> MissingFaults { get; init; } = [];
+
     public bool ShowsBug => Verdict == Verdict.Invalid && !IsNewViolation;
 
     public string Status => Verdict switch

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -27,6 +28,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
 
     /// <summary>Whether this build is being compared with another to verify a fix.</summary>
     public bool IsInProof { get; init; }
+
+    /// <summary>In a proof, the old build, on which a scenario that fails on this one is tried.</summary>
+    public RolloutRequest? Old { get; init; }
 
     private KnownIssueChoice Known => Template.KnownIssues;
 
@@ -89,12 +93,18 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             run = await LaunchAsync(plan, known, known, stop);
         }
 
-        if (!Passes(Decide(run.Verdict)))
-            return await DescribeFailureAsync(run, scenario, stop);
+        if (!Passes(Decide(run.Verdict)) && await FindFailureAsync(run, plan, scenario, gone, stop) is { } failure)
+            return failure;
+        foreach (var cause in Decide(run.Verdict).KnownCauses)
+            await Output.WriteLineAsync($"  {ErrorLine.Of($"{IssueReference.Parse(cause.Known!).Id}: {cause.What}")}");
         foreach (var gap in known.Of(run.Verdict) == Verdict.Valid ? [] : new RunOverview(run.Verdict).Reasons)
             await Output.WriteLineAsync($"  {ErrorLine.Of(gap.Text)}");
         RunStore.Discard(run.Folder);
-        return new(Verdict.Valid, $"the scenario {scenario} passed");
+        var skipped = ScenarioTally.ListSkipped(run.Verdict, PlanBuilder.ListFaults(plan.Steps));
+        return new(Verdict.Valid, $"the scenario {scenario} has no violation")
+        {
+            MissingFaults = [.. skipped.Select(item => item.Name).Distinct(StringComparer.Ordinal)],
+        };
     }
 
     /// <summary>
@@ -111,20 +121,54 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     private static bool Passes(RunOutcome outcome) =>
         outcome is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };
 
-    private async Task<ReproResult> DescribeFailureAsync(JudgedRun run, string scenario, CancellationToken stop)
+    /// <summary>Describes a run that has not passed; null if the fix is to blame for none of its causes.</summary>
+    private async Task<ReproResult?> FindFailureAsync(
+        JudgedRun run, Plan plan, string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
     {
-        var overview = new RunOverview(run.Verdict);
-        return new(overview.Outcome.Verdict, $"the scenario {scenario} is {overview.Conclusion}")
+        var (overview, causes) = (new RunOverview(run.Verdict), Decide(run.Verdict).NewCauses);
+        var blames = Old is null || causes.IsEmpty ? [] : await BlameAsync(run, plan, causes, gone, stop);
+        var verdict = blames is [] ? overview.Outcome.Verdict : blames.Max(one => one.Verdict);
+        if (blames is not [] && verdict == Verdict.Valid)
         {
-            IsNewViolation = overview.Outcome.Verdict == Verdict.Invalid,
+            foreach (var line in blames.Select(one => one.Text).Append(await KeepAsync(run, stop)))
+                await Output.WriteLineAsync($"  {ErrorLine.Of(line)}");
+            return null;
+        }
+
+        var reason = blames is [] || verdict == Verdict.Invalid
+            ? $"the scenario {scenario} is {overview.Conclusion}"
+            : $"in the scenario {scenario}, {blames.MaxBy(one => one.Verdict)!.Text}";
+        return new(verdict, reason)
+        {
+            IsNewViolation = verdict == Verdict.Invalid,
             Details =
             [
                 .. overview.Outcome.NewCauses.Take(MaxCauses).SelectMany(cause => Describe(run, cause)),
-                .. overview.Reasons.Select(reason => reason.Text),
+                .. blames.Select(one => one.Text),
+                .. overview.Reasons.Select(one => one.Text),
                 .. FormatSection.Digest(run.Verdict),
                 await KeepAsync(run, stop),
             ],
         };
+    }
+
+    private async Task<List<FixBlame>> BlameAsync(
+        JudgedRun run, Plan plan, IEnumerable<Cause> causes, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
+    {
+        var old = this with { Template = Old! };
+        var known = Known.WithFixed(Known.Dropped.Except(gone.Select(issue => issue.Id), StringComparer.Ordinal));
+        var avoided = known.FindAvoidances(Old!.Subject, scenario: null);
+        using var heartbeat = old.Announce("the same plan with its workarounds");
+        var before = await old.LaunchAsync(
+            plan with { Settings = plan.Settings with { Avoid = avoided } }, known, known, stop);
+        RunStore.Discard(before.Folder);
+        var steps = plan.Steps.OfType<RolloutStep>().Select(step => step.Action);
+        var skipped = ScenarioTally.ListSkipped(before.Verdict, PlanBuilder.ListFaults(plan.Steps).Concat(steps));
+        var gaps = StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All).Timeline
+            .Where(one => one.Kind is RunEventKind.FaultBegin or RunEventKind.RolloutBegin)
+            .Where(one => skipped.Any(item => item.Name == one.Name)).DistinctBy(one => one.Name)
+            .ToDictionary(one => one.Name, one => one.Time, StringComparer.Ordinal);
+        return [.. causes.Select(cause => FixBlame.Decide(cause, before.Verdict, gaps))];
     }
 
     private static List<string> Describe(JudgedRun run, Cause cause) =>
@@ -172,7 +216,11 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
                 run = await LaunchAsync(plan, active, without, stop);
             }
 
-            var result = tally.Add(run.Verdict, plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));
+            var isTried = RejectsFix(run) && tally.FindProof(run.Verdict) is null;
+            if (isTried && await FindFailureAsync(run, plan, issue.ReproducedBy!, [issue], stop) is { } failure)
+                return failure;
+            var faults = plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name);
+            var result = tally.Add(run.Verdict, faults, isTried ? ComparisonResult.NoWorse : default);
             if (result is not null && tally.FindProof(run.Verdict) is { } proof)
             {
                 var verdict = UnfixedCauses.LabelReproTarget(run.Verdict, issue);
@@ -181,8 +229,6 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
                 return result with { Details = [.. Describe(run, proof), await KeepAsync(run, stop)] };
             }
 
-            if (RejectsFix(run))
-                return await DescribeFailureAsync(run, issue.ReproducedBy!, stop);
             if (result is { Verdict: not Verdict.Valid })
                 return result with { Details = [.. FormatSection.Digest(run.Verdict), await KeepAsync(run, stop)] };
             await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");

@@ -34,17 +34,17 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
 
     /// <summary>Records a run. Returns the result, or null if more runs are needed.</summary>
     /// <param name="verdict">The run's verdict, checked with the issue's entry.</param>
-    public ReproResult? Add(RunVerdict verdict, IEnumerable<string> faults)
+    /// <param name="comparison">How its other causes compare with the old build.</param>
+    public ReproResult? Add(RunVerdict verdict, IEnumerable<string> faults, ComparisonResult comparison = default)
     {
         if (FindProof(verdict) is not null)
             return new(Verdict.Invalid, $"it showed in run {_clean + _misses + 1}");
         var own = verdict.Issues.FirstOrDefault(outcome => outcome.Id == issue.Id) ?? new IssueOutcome(issue.Id);
-        var skipped = verdict.NotTested.FirstOrDefault(item =>
-            faults.Contains(item.Name, StringComparer.Ordinal) && WasLeftOut(verdict, item));
+        var skipped = ListSkipped(verdict, faults).FirstOrDefault();
         _sign ??= own.HasSigns ? own.Sign ?? "its entry found a trace" : null;
         if (CountsSigns && _sign is not null)
             return new(Verdict.Invalid, $"no check failed in run {_clean + _misses + 1}, but {_sign}");
-        if (DescribeMiss(verdict, own, skipped) is { } miss)
+        if (DescribeMiss(verdict, own, skipped, comparison) is { } miss)
         {
             Progress = $"not counted: {miss}";
 
@@ -60,6 +60,11 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         return done < needed ? null : new(Verdict.Valid, Progress);
     }
 
+    /// <summary>Lists the planned faults that a run has not made.</summary>
+    public static IEnumerable<Untested> ListSkipped(RunVerdict verdict, IEnumerable<string> faults) =>
+        verdict.NotTested
+            .Where(item => faults.Contains(item.Name, StringComparer.Ordinal) && WasLeftOut(verdict, item));
+
     private static bool HasTrigger(KnownIssue entry) =>
         entry.Try is not null || entry.Explanations.Any(explanation => explanation.Triggers.Any());
 
@@ -74,10 +79,11 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     /// Explains why a run does not count as passing, or returns null. A run with an unexplained failure does not count,
     /// since that may be the known bug in another form.
     /// </summary>
-    private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped) =>
-        new OutcomePolicy { AcceptsKnown = true }.Decide(verdict) switch
+    private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped, ComparisonResult compared) =>
+        new OutcomePolicy { AcceptsKnown = true }.Decide(verdict, compared) switch
         {
-            { NewCauses: [var cause, ..] } => $"a run has a cause that no entry explains: {cause.What}",
+            { NewCauses: [var cause, ..] } when compared != ComparisonResult.NoWorse =>
+                $"a run has a cause that no entry explains: {cause.What}",
             _ when skipped is not null => $"{skipped.Name} was not tested: {skipped.Why}",
             { Verdict: not Verdict.Valid } outcome =>
                 string.Concat(outcome.KnownCauses.Select(cause => $"{IssueReference.Parse(cause.Known!).Id} showed; "))

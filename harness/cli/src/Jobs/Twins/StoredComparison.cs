@@ -91,7 +91,7 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
             HasUnconfirmed = lives.HasUnconfirmed || (stored.HasUnconfirmed && doubts.Length > lives.Doubts.Length),
             NotCompared = Renew(stored.NotCompared, lives.NotCompared),
             Notes = Renew(stored.Notes, lives.Notes),
-            ExpiredExamples = lives.ExpiredExamples,
+            ExpiredExamples = [.. lives.ExpiredExamples.Union(stored.ExpiredExamples, StringComparer.Ordinal)],
         };
 
         ImmutableArray<string> Renew(ImmutableArray<string> old, ImmutableArray<string> now) =>
@@ -118,9 +118,11 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
                 throw new InvalidDataException(error.Split('\n')[0]);
             return folder.FullName;
         }
-        catch (InvalidDataException error)
+        catch (Exception error) when (error is InvalidDataException or IOException)
         {
-            throw new BadInputException($"{file} cannot be unpacked ({error.Message}): download it again.", error);
+            var isFull = new DriveInfo(scratch.Path).AvailableFreeSpace < new FileInfo(file).Length + (1 << 20);
+            var remedy = isFull ? $"free some space in {Path.GetTempPath()}, or set TMPDIR" : "download it again";
+            throw new BadInputException($"{file} cannot be unpacked ({error.Message}): {remedy}.", error);
         }
     }
 }

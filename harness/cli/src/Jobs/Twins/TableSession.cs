@@ -109,6 +109,7 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
         {
             Judge = judge,
             Added = _added,
+            Examples = session.Examples,
             SendsAll = _request.SendsAll,
             SendsStarts = _request.HasMinimum,
             Logs = (baseline.Logs, candidate.Logs),
@@ -148,6 +149,7 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
             Touched = _request.Touched,
             Judge = judge,
             Added = _added,
+            Examples = session.Examples,
             Progress = session.Print,
         };
 

@@ -25,6 +25,8 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
     public WorkQueue Queue => queue;
 
+    public ApprovedExamples Examples { get; } = new(request.Approved?.Lines ?? []);
+
     /// <summary>The writer for what is being done, and for the report; null for the output.</summary>
     public TextWriter? Details { get; init; }
 
@@ -54,7 +56,7 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         report = await ShortageWatch.GuardAsync(end => CompareAsync(CreateJudge(redis), end), stop);
         if (redis.Problem is { } problem && request.Base is not null)
             report = report with { Notes = report.Notes.Add(problem) };
-        report = (request.Approved?.ApplyTo(report) ?? report).WriteReproductions(folder);
+        report = (request.Approved?.ApplyTo(Examples.AddTo(report)) ?? report).WriteReproductions(folder);
         foreach (var line in report.ListDetails())
             await details.WriteLineAsync(line);
         report.Write(folder);
@@ -97,8 +99,8 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         Known = [.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))],
         Listed = request.Base is null ? [] : request.Catalogue.Listed,
         FindRequests = FindRequests,
-        Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
-        IsApproved = one => request.Approved?.Covers(one) == true,
+        Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one, Examples.Shown) != true,
+        IsApproved = one => request.Approved?.Covers(one, Examples.Shown) == true,
         Writer = new ReproductionWriter(request.Settings),
         Proven = Prove,
         Warn = line => output.WriteLine(ErrorLine.Of($"Warning: {line}")),

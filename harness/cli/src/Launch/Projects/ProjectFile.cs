@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
@@ -18,28 +19,25 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
 
     public string Folder => Path.GetDirectoryName(FullName)!;
 
+    /// <summary>The folder of all runs.</summary>
+    public string Store => Entries.FirstOrDefault(entry => entry.Key.Name == "store")?.Values[0]
+        ?? Path.Combine(Folder, StoreLocation.Choose(Folder));
+
     /// <summary>
     /// Searches upward for the project file. Stops before a shared folder such as <c>/tmp</c>, where anyone could plant
     /// a file that names a program to run.
     /// </summary>
-    public static string? Find(string start)
-    {
-        var folder = new DirectoryInfo(start);
-        while (!File.Exists(Path.Combine(folder.FullName, Name)))
-        {
-            folder = folder.Parent;
-            if (folder is null || (!OperatingSystem.IsWindows() && folder.UnixFileMode.HasFlag(UnixFileMode.StickyBit)))
-                return null;
-        }
+    public static string? Find(string start) =>
+        FindAbove(start, Name, File.Exists) is { } folder ? Path.Combine(folder, Name) : null;
 
-        return Path.Combine(folder.FullName, Name);
-    }
+    /// <summary>Returns the root of the git repository that holds a folder; null if there is none.</summary>
+    public static string? FindRepository(string start) => FindAbove(start, ".git", Path.Exists);
 
     /// <exception cref="BadInputException">It cannot be read.</exception>
     /// <exception cref="MalformedInputException">A key or a value is wrong; the message has its line.</exception>
     public static ProjectFile Read(string path)
     {
-        var text = ReadText(path);
+        var text = ProjectConflict.Resolve(ReadText(path));
         var file = new ProjectFile(Path.GetFullPath(path), []);
         if (ConfigFile.Parse(text, path) is not JsonObject fields)
             throw new MalformedInputException(path, 1, """write an object, such as {"node-binary": "elastickv"}.""");
@@ -62,6 +60,19 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
         return entries.FindAll(entry => entry.Key.Name is "node-binary" or "image") is [_, var second]
             ? throw new MalformedInputException(path, second.Line, "keep only one of \"node-binary\" and \"image\".")
             : file with { Entries = [.. entries] };
+    }
+
+    private static string? FindAbove(string start, string name, Predicate<string> exists)
+    {
+        var folder = new DirectoryInfo(Path.TrimEndingDirectorySeparator(Path.GetFullPath(start)));
+        while (!exists(Path.Combine(folder.FullName, name)))
+        {
+            folder = folder.Parent;
+            if (folder is null || (!OperatingSystem.IsWindows() && folder.UnixFileMode.HasFlag(UnixFileMode.StickyBit)))
+                return null;
+        }
+
+        return folder.FullName;
     }
 
     private static string ReadText(string path)
@@ -109,6 +120,10 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
         ImmutableArray<string> texts = fitted is JsonArray list ? [.. list.Select(item => $"{item}")] : [$"{fitted}"];
         if (texts.Any(text => string.IsNullOrWhiteSpace(text) || text.Contains('\0', StringComparison.Ordinal)))
             throw new JsonException($"\"{key.Name}\" has an empty or unusable value: correct or remove it.");
+
+        // The lists that init names count as empty until they are needed. Any other missing file is a mistake.
+        if (texts.FirstOrDefault(text => ProjectTemplates.IsOwnList(key, text)) is { } own && !Path.Exists(Locate(own)))
+            texts = texts.Remove(own, StringComparer.Ordinal);
         return key switch
         {
             { Name: "known-issues" } =>

@@ -2,20 +2,16 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>The files that the <c>init</c> command writes.</summary>
+/// <summary>The project file that the <c>init</c> command writes.</summary>
 internal static class ProjectTemplates
 {
     public const string FormatsFile = "jepsen-formats.json";
 
-    private const string ApprovedChanges = "jepsen-approved-changes.txt";
+    private const string ApprovedChanges = "jepsen-approved-changes";
 
-    /// <summary>The files that a new project file names.</summary>
-    public static IEnumerable<(string Path, string Text)> Companions =>
-    [
-        (KnownIssueFile.Name, "[\n]\n"),
-        (FormatsFile, "[\n]\n"),
-        (ApprovedChanges, "# Intended changes, one on each line. elastickv-jepsen approve writes them.\n"),
-    ];
+    /// <summary>Checks whether a value is a list that a new project file names, and that need not exist.</summary>
+    public static bool IsOwnList(ProjectKey key, string value) =>
+        (key.Name, value) is ("known-issues", KnownIssueFile.Name) or ("formats", FormatsFile);
 
     /// <param name="node">The key and the value that name the build, as JSON.</param>
     public static string FormatProject(string node) => $$"""
@@ -25,7 +21,8 @@ internal static class ProjectTemplates
           {{node}},
           // "admin-binary": "elastickv-admin",
 
-          // The bugs that ship with the suite, and your own list. Only other bugs fail a run.
+          // The bugs that ship with the suite, and your own list, which `known-issue --add-to` creates.
+          // Only other bugs fail a run.
           "known-issues": ["{{KnownIssueFile.Shipped}}", "{{KnownIssueFile.Name}}"],
           "accept-known": true,
 
@@ -34,10 +31,10 @@ internal static class ProjectTemplates
           // Known bugs that you have fixed. Campaigns fail if one comes back. `known-issue --fixed ID` adds one.
           "drop-known": [],
 
-          // New log entries, rows, files, flags and calls of your build. A run prints the lines to add.
+          // New log entries, rows, files, flags and calls of your build. `formats --add-to` creates this list.
           "formats": "{{FormatsFile}}",
 
-          // A pull request fails if it changes an answer, unless the change is approved.
+          // A pull request fails if it changes an answer, unless `approve` has written it to this folder.
           "same-answers": true,
           "approved-changes": "{{ApprovedChanges}}",
           // Your own tables of requests to compare, and of races.

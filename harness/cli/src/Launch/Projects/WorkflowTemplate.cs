@@ -8,19 +8,48 @@ internal static class WorkflowTemplate
     public const string Path = ".github/workflows/elastickv-jepsen.yml";
     public const string DefaultJobs = "fixed,pull-request,nightly,gate";
 
-    private const string OnChange = "github.event_name == 'pull_request' || github.event_name == 'push'";
+    /// <summary>The one status check that sums up the jobs of a change.</summary>
+    public const string Check = "elastickv-jepsen";
+
+    private const string OnChange =
+        """contains(fromJSON('["pull_request", "merge_group", "push"]'), github.event_name)""";
+    private const string OnCode = "needs: changes\nif: needs.changes.outputs.code == 'true'";
 
     private const string ChangeTriggers = """
         pull_request:
-          paths-ignore: ["**.md"]
+        merge_group:
         push:
           branches: [main]
+        """;
+
+    /// <summary>A filter of paths would leave a required check pending, so a job looks at the files instead.</summary>
+    private const string Changes = $$$"""
+        # A change of Markdown files alone is not tested. The main branch always is, to store the results of a base.
+        changes:
+          if: {{{OnChange}}}
+          runs-on: ubuntu-latest
+          outputs:
+            code: ${{ steps.diff.outputs.code }}
+          steps:
+            - uses: actions/checkout@v7
+              with:
+                fetch-depth: 2
+                persist-credentials: false
+            - id: diff
+              env:
+                BASE: ${{ github.event.merge_group.base_sha || 'HEAD^' }}
+              run: |
+                if [ "$GITHUB_EVENT_NAME" != push ] && git diff --quiet "$BASE" HEAD -- ':!*.md'; then
+                  echo code=false
+                else
+                  echo code=true
+                fi >>"$GITHUB_OUTPUT"
         """;
 
     private static readonly Job[] Jobs =
     [
         new("fixed", "about 5 for each push, to test the fixed bugs", ChangeTriggers, (suite, revision) => $"""
-            if: {OnChange}
+            {OnCode}
             runs-on: ubuntu-latest
             steps:
               - uses: actions/checkout@v7
@@ -35,13 +64,13 @@ internal static class WorkflowTemplate
                   fixed-bugs: true
             """),
         new("pull-request", "about 30 for each push, in five jobs", ChangeTriggers, (suite, revision) => $$$"""
-            if: {{{OnChange}}}
+            {{{OnCode}}}
             {{{Call(suite, "campaign", revision)}}}
               # Runs, answers and cost. On the main branch they store the results that pull requests need.
               shards: 3
               separate: true
               against: ${{ github.event_name == 'push' && 'self' || '' }}
-              diff: ${{ github.event_name == 'pull_request' && 'HEAD^' || '' }}
+              diff: ${{ github.event_name == 'pull_request' && 'HEAD^' || github.event.merge_group.base_sha || '' }}
               # A change of code that no run executes is reported, but passes.
               allow-skip: change
             """),
@@ -64,6 +93,9 @@ internal static class WorkflowTemplate
     public static IEnumerable<string> ListCosts(ImmutableArray<string> names) =>
         Choose(names).Select(job => $"runner minutes of {job.Name}: {job.Minutes}");
 
+    public static bool HasCheck(ImmutableArray<string> names) =>
+        Choose(names).Exists(job => job.Triggers == ChangeTriggers);
+
     public static string Format(string suite, string revision, ImmutableArray<string> names)
     {
         var jobs = Choose(names);
@@ -83,6 +115,8 @@ internal static class WorkflowTemplate
 
         var bodies = jobs.Select(
             job => $"# Runner minutes: {job.Minutes}.\n{job.Name}:\n{Indent([job.Format(suite, revision)])}");
+        if (HasCheck(names))
+            bodies = [Changes, .. bodies, FormatCheck(jobs.FindAll(job => job.Triggers == ChangeTriggers))];
         return $$$"""
             # The options of these tests are in jepsen.json.
             name: elastickv-jepsen
@@ -101,6 +135,23 @@ internal static class WorkflowTemplate
     }
 
     private static List<Job> Choose(ImmutableArray<string> names) => [.. Jobs.Where(job => names.Contains(job.Name))];
+
+    /// <summary>GitHub lets a skipped job pass, so this one also runs after a failed or cancelled one.</summary>
+    private static string FormatCheck(List<Job> jobs) => $$$"""
+        # Require this check. It passes if every job above has, or if there was nothing to test.
+        check:
+          name: {{{Check}}}
+          needs: [changes, {{{string.Join(", ", jobs.Select(job => job.Name))}}}]
+          if: always() && {{{OnChange}}}
+          runs-on: ubuntu-latest
+          steps:
+            - env:
+                CODE: ${{ needs.changes.outputs.code }}
+                RESULTS: ${{ join(needs.*.result, ' ') }}
+              run: |
+                echo "Code has changed: $CODE. The jobs ended with: $RESULTS."
+                [ "$CODE" = false ] || [ "$RESULTS" = "success{{{string.Concat(jobs.Select(_ => " success"))}}}" ]
+        """;
 
     private static string Call(string suite, string workflow, string revision) => $$$"""
         uses: {{{suite}}}/.github/workflows/{{{workflow}}}.yml@{{{revision}}}

@@ -38,7 +38,8 @@ internal static class CampaignHeadline
             .. stages[false],
             (Verdict.Valid, gaps.Length == open.Count
                 ? null
-                : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} allowed)"),
+                : $"{Plural(gaps.Length, "item")} not tested"
+                    + (gaps.Count(gap => gap.IsWaived) is > 0 and var waived ? $" ({waived} allowed)" : "")),
         ];
         var texts = parts.OrderByDescending(part => part.Weight).Select(part => part.Text).OfType<string>();
         var heading = verdict == Verdict.Valid && lastGood is not null
