@@ -13,6 +13,9 @@ internal static class Directions
         (Lacks, not Lacks) => Direction.New,
         _ when old == now => now == Accepts ? Direction.Changed : Direction.Reworded,
 
+        // A guard is gone if the input that it refused now gets far enough to halt or stall a node.
+        (Refuses, Exits or Stalls) or (Exits, Stalls) when step.HasBadInput => Direction.Looser,
+
         // Only a start may be refused by an exit, and even that must not be a crash or end the other node.
         (_, Crashes or Stalls) => Direction.Halts,
         (Crashes, Exits or PeerExits) => Direction.Safer,
@@ -29,8 +32,8 @@ internal static class Directions
         (Exits or Crashes, Accepts) when step is { IsStart: true, IsRefusedByBug: true } => Direction.Safer,
         (Exits or Crashes, _) => Direction.Looser,
 
-        // Nothing says whether a stalled base would have accepted bad input.
-        (Stalls, Accepts) when !step.HasBadInput => Direction.Safer,
+        // A base that waits for ever at bad input does not serve it, so that is a guard too.
+        (Stalls, Accepts) => step.HasBadInput ? Direction.Looser : Direction.Safer,
         (Refuses, Accepts) => step is { StallsBase: true, HasBadInput: false } ? Direction.Safer : Direction.Looser,
         (Accepts, Refuses or Lacks) when !step.StoresKeys =>
             step.HarmsBase || step.StallsBase ? Direction.Safer : Direction.Stricter,

@@ -19,7 +19,12 @@ internal sealed class DirectionsTests
     [TestCase(Ending.Exits, Ending.Accepts, "start bad fixed", ExpectedResult = Direction.Safer)]
     [TestCase(Ending.Exits, Ending.Exits, "start bad", ExpectedResult = Direction.Reworded)]
     [TestCase(Ending.Stalls, Ending.Accepts, "", ExpectedResult = Direction.Safer)]
-    [TestCase(Ending.Stalls, Ending.Accepts, "bad", ExpectedResult = Direction.Changed)]
+    [TestCase(Ending.Stalls, Ending.Accepts, "bad", ExpectedResult = Direction.Looser)]
+    [TestCase(Ending.Refuses, Ending.Exits, "bad", ExpectedResult = Direction.Looser)]
+    [TestCase(Ending.Exits, Ending.Stalls, "start bad", ExpectedResult = Direction.Looser)]
+    [TestCase(Ending.Accepts, Ending.Stalls, "start bad", ExpectedResult = Direction.Halts)]
+    [TestCase(Ending.Exits, Ending.PeerExits, "bad", ExpectedResult = Direction.Halts)]
+    [TestCase(Ending.PeerExits, Ending.Accepts, "bad", ExpectedResult = Direction.Safer)]
     [TestCase(Ending.Refuses, Ending.Accepts, "harm", ExpectedResult = Direction.Looser)]
     [TestCase(Ending.Accepts, Ending.Refuses, "harm stores", ExpectedResult = Direction.Changed)]
     public Direction The_first_matching_rule_decides(Ending old, Ending now, string facts)

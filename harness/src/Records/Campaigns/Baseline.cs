@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -15,6 +16,5 @@ internal sealed class Baseline
     /// <summary>The earlier campaign's result for each guarantee; empty if that release did not report them.</summary>
     internal ImmutableArray<PromiseRecord> Promises { get; init; } = [];
 
-    /// <inheritdoc cref="Sorting.OpenRuns"/>
-    internal ImmutableArray<CampaignRun> OpenRuns { get; init; } = [];
+    internal OpenRuns Open { get; init; } = OpenRuns.None;
 }

@@ -64,6 +64,8 @@ internal static class ChangeText
             Direction.Halts => change.Trial.Candidate.HasCrashed ? "it now crashes" : "a node now stops or stalls",
             Direction.Looser when change is { Forks: false, Field: LifeOutcome.Status or LifeOutcome.Answer } =>
                 "its guard is gone, and another refuses",
+            Direction.Looser when !new StepCourse(change.Trial.Candidate).Runs =>
+                "its guard is gone, and a node now stops or stalls",
             Direction.Looser => isStart ? "a damaged node runs that was refused before" : "it is now accepted",
             Direction.Stricter => "it is now refused",
             Direction.Safer => new StepCourse(change.Trial.Base!).Ending switch
@@ -78,6 +80,7 @@ internal static class ChangeText
         {
             { IsViolation: true } => change.Trial.Candidate.Describe(change.Now),
             { Field: LifeOutcome.Missed } => $"{change.Subject} is not tested after {change.Item}: {change.Now}",
+            { AddsToHarm: true } => $"more values are lost or exposed than on the base: {change.Item}",
             { Direction: Direction.Broken } => "a row that was changed on the disk is served or hidden",
             { Direction: Direction.New } => $"the base lacks {change.Item}",
             { Direction: Direction.Reworded } or { Direction: Direction.Changed, Forks: false } or { Old: "" } =>

@@ -47,6 +47,9 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
 
     public bool IsViolation => Direction == Direction.Broken && Field == LifeOutcome.Violations;
 
+    /// <summary>Whether a violation of both builds strikes a value that it spares on the base.</summary>
+    public bool AddsToHarm => Direction == Direction.Broken && Field is LifeOutcome.Rows or LifeOutcome.Entries;
+
     public Severity Severity => IsViolation ? ExitTable.Classify(LifeViolations.HarmOf(Now))
         : Direction != Direction.Broken ? Severity.Change
         : Field == LifeOutcome.Missed ? Severity.Outage

@@ -92,7 +92,11 @@ internal sealed partial class StepCourse
     public static (Ending Old, Ending Now) Contrast(StepCourse old, StepCourse now)
     {
         if (!now.Runs || old.Ending == Ending.Lacks)
-            return (old.Ending, now.Ending);
+        {
+            var isRefused = old.Ending == Ending.Accepts && old.EndCall("") == Ending.Refuses;
+            return (isRefused ? Ending.Refuses : old.Ending, now.Ending);
+        }
+
         var refuses = now.Calls.Keys.Any(name => now.EndCall(name) == Ending.Refuses
             && !(old.Runs && old.EndCall(name) == Ending.Refuses));
         if (old.Ending == Ending.Stalls)

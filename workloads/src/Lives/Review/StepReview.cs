@@ -80,7 +80,8 @@ internal sealed record StepReview
     {
         var ours = step.Count(trials, one => change.IsIn(one.Candidate));
         var theirs = step.Count(trials, one => change.IsIn(one.Base!));
-        return new(change, new(change.Severity, Standard.Step, ours, theirs)) { IsFutile = step.IsMostlyVoid };
+        var found = new TriedFinding(change.Severity, Standard.Step, ours, theirs) { IsRacy = change.AddsToHarm };
+        return new(change, found) { IsFutile = step.IsMostlyVoid };
     }
 
     /// <summary>

@@ -133,7 +133,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 .ToList();
             var definition = planners[0].Definition;
             var (runs, skipped) = CampaignSchedule.Plan(planners, budget, lanes);
-            runs = lastGood is null ? runs : EarlierNights.AddOpen(runs, baseline, subjects);
+            runs = kind.IsSeeded ? EarlierNights.AddOpen(runs, baseline, subjects) : runs;
             return new CampaignOrder
             {
                 Campaign = new Campaign(source.Name, definition.Complete, CampaignSchedule.ShareOf(runShard, runs, definition))

@@ -50,13 +50,13 @@ internal static class CampaignKinds
                 order.Campaign.RequiredPromises.Contains(AnswerPromise.Unchanged.Id) ? null : order.Against,
             Answers = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
             {
-                Seed = usual.Base is null ? order.AllRuns.Max(run => run.Plan.Seed) : usual.Seed,
+                Seed = usual.Base is null ? ChooseSeed(order) : usual.Seed,
                 Duration = Clamp(order.Budget / 10, usual.Base is null ? MinAnswers : MinLives, MaxAnswers),
                 SendsAll = true,
             },
             Lives = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
             {
-                Seed = order.AllRuns.Max(run => run.Plan.Seed),
+                Seed = ChooseSeed(order),
                 Duration = Clamp(order.Budget / 10, MinLives, MaxAnswers),
                 SendsAll = true,
             },
@@ -84,6 +84,10 @@ internal static class CampaignKinds
 
     /// <param name="name">A built-in name, or the path of a campaign file.</param>
     public static CampaignKind Find(string name) => All.FirstOrDefault(kind => kind.Name == name) ?? new(name);
+
+    /// <summary>A night keeps the seed of the answers and lives until both have passed with it.</summary>
+    private static ulong ChooseSeed(CampaignOrder order) =>
+        order.Baseline?.Open.Seed ?? order.AllRuns.Max(run => run.Plan.Seed);
 
     private static TimeSpan Clamp(TimeSpan share, TimeSpan least, TimeSpan most) =>
         new(Math.Clamp(share.Ticks, least.Ticks, most.Ticks));

@@ -30,7 +30,7 @@ internal static class CampaignReports
         await File.WriteAllTextAsync(
             Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result, folder.Root));
         SubjectFile.Write(folder, result.Campaign.Tested);
-        OpenRuns.Write(result, folder.Root);
+        OpenRuns.Of(result).Write(folder.Root);
         await using (var verdict = File.Create(folder.Verdict))
             CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))

@@ -41,7 +41,7 @@ internal static class EarlierNights
     public static ImmutableArray<CampaignRun> AddOpen(
         ImmutableArray<CampaignRun> runs, Baseline? baseline, ImmutableArray<CampaignSubject> subjects) =>
     [
-        .. (baseline?.OpenRuns ?? [])
+        .. (baseline?.Open.Runs ?? [])
             .Where(run => subjects.Any(one =>
                 one.DriverName == run.Driver && (!run.Plan.Settings.Upgrades || one.Node.Previous is not null)))
             .UnionBy(runs, run => run.Id, StringComparer.Ordinal),

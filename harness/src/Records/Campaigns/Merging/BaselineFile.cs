@@ -25,7 +25,7 @@ internal static class BaselineFile
                 return new Baseline(path, [.. Causes(file, "causes"), .. Causes(file, "baseline", "not-retested")])
                 {
                     Promises = ReadList<PromiseRecord>(file, "promises"),
-                    OpenRuns = [.. OpenRuns.Read(Path.GetDirectoryName(file)!, faults)],
+                    Open = OpenRuns.Read([Path.GetDirectoryName(file)!], faults),
                 };
             }
 
@@ -38,7 +38,7 @@ internal static class BaselineFile
             return new Baseline(path, [.. CampaignCause.Of(result).Select(cause => cause.Record), .. carried])
             {
                 Promises = [.. PromiseRow.ListAll(result).Select(row => new PromiseRecord(row.Promise.Id, row.Status))],
-                OpenRuns = [.. result.Sources.SelectMany(source => OpenRuns.Read(source.Folder, faults))],
+                Open = OpenRuns.Read(result.Sources.Select(source => source.Folder), faults),
             };
         }
         catch (StoreException exception)

@@ -5,8 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Sorting;
@@ -206,18 +208,43 @@ internal sealed class CauseSortingTests : IDisposable
     {
         var earlier = status switch { CauseStatus.New => 0, CauseStatus.Shared => 6, _ => 1 };
         var folder = Store("1/1", ["nan-score"], (Nan, Compare(status, (6, 6), (earlier, 6))));
-        OpenRuns.Write(Merge(), folder.Root);
+        OpenRuns.Of(Merge()).Write(folder.Root);
         var baseline = BaselineFile.Read(folder.Root, PlanSample.Faults);
         var other = CampaignSample.Outcome(CampaignSample.Run("other"), Verdict.Valid);
-        var campaign = new Campaign("nightly", IsComplete: false, [.. baseline.OpenRuns, other.Run]);
+        var campaign = new Campaign("nightly", IsComplete: false, [.. baseline.Open.Runs, other.Run]);
 
         var skipped = new CampaignResult(campaign, [other]) { Baseline = baseline };
         var repeated = new CampaignResult(
-            campaign, [other, .. baseline.OpenRuns.Select(run => CampaignSample.Outcome(run, Verdict.Valid))]);
+            campaign, [other, .. baseline.Open.Runs.Select(run => CampaignSample.Outcome(run, Verdict.Valid))]);
 
-        Assert.That(OpenRuns.List(skipped), Has.Length.EqualTo(open));
+        Assert.That(OpenRuns.Of(skipped).Runs, Has.Length.EqualTo(open));
         Assert.That(skipped.Verdict, Is.EqualTo(open == 0 ? Verdict.Valid : Verdict.Unknown));
-        Assert.That((repeated.Verdict, OpenRuns.List(repeated).Length), Is.EqualTo((Verdict.Valid, 0)));
+        Assert.That((repeated.Verdict, OpenRuns.Of(repeated).Runs.Length), Is.EqualTo((Verdict.Valid, 0)));
+    }
+
+    [Test]
+    public void A_night_that_failed_before_its_sorting_is_remembered_too()
+    {
+        LastGoodResult.Delete(Store("1/1", ["nan-score"]).Root);
+
+        Assert.That(OpenRuns.Of(Merge()).Runs.Select(run => run.Name), Is.EqualTo(["nan-score"]));
+    }
+
+    [Test]
+    public void The_seed_of_failed_lives_is_kept_until_a_night_passes()
+    {
+        var run = CampaignSample.Outcome(CampaignSample.Run("a"), Verdict.Valid);
+        var passed = new CampaignResult(new("nightly", IsComplete: false, [run.Run]), [run]);
+        var lives = new TwinReport("base", "candidate", Seed: 77)
+        {
+            Differences = [new("lives: a nonce is used twice", [], "", "", "") { Direction = Direction.Broken }],
+        };
+        var folder = Directory.CreateDirectory(_folder.Path).FullName;
+        OpenRuns.Of(passed with { Stages = [new LivesResult(new(lives))] }).Write(folder);
+        var next = passed with { Baseline = new("", []) { Open = OpenRuns.Read([folder], PlanSample.Faults) } };
+
+        Assert.That(OpenRuns.Of(next with { Incomplete = ["it was interrupted"] }).Seed, Is.EqualTo(77));
+        Assert.That(OpenRuns.Of(next).Seed, Is.Null);
     }
 
     private static CauseClass Sort(Cause[] sightings, ComparedCause[] trials)
