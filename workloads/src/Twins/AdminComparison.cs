@@ -251,7 +251,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     {
         foreach (var suspect in repeated.Where(one => !IsFound(one)))
         {
-            var difference = DescribeUnshrunk(suspect with { Opinion = await Judge.AssessAsync(suspect, stop) });
+            var difference = DescribeUnshrunk(await AssessAsync(suspect, stop));
             if (difference.Direction == Direction.New || Judge.IsApproved(difference)
                 || (difference.IsForReview && _found.Exists(one => one.Suspect.Kind == suspect.Kind
                     && !Judge.IsApproved(one.Difference))))
@@ -306,8 +306,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// <param name="at">The place of the suspect's request in the replay.</param>
     private async Task AddProvenAsync(Suspect suspect, Trial replay, int at, CancellationToken stop)
     {
-        var opinion = await Judge.AssessAsync(suspect, stop);
-        var judged = suspect with { Opinion = opinion, IsOfOldOperation = _ledger.HasBaseServed(suspect) };
+        var judged = await AssessAsync(suspect, stop);
         var replayed = new Suspect(replay with { Sequence = replay.Sequence.Take(at + 1) }, at);
 
         // Shrinking is time-limited, so the approval line comes from the unshrunk section to stay stable.
@@ -317,6 +316,12 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         if (Judge.Fails(difference))
             Judge.Proven?.Invoke(difference);
     }
+
+    private async Task<Suspect> AssessAsync(Suspect suspect, CancellationToken stop) => suspect with
+    {
+        Opinion = await Judge.AssessAsync(suspect, stop),
+        IsOfOldOperation = _ledger.HasBaseServed(suspect),
+    };
 
     /// <summary>Describes a difference by another example, and keeps how it was judged.</summary>
     private TwinDifference Show(TwinDifference whole, Suspect example) => Judge.Describe(example, again: null) with

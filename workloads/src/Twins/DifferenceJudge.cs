@@ -67,7 +67,7 @@ internal sealed class DifferenceJudge
         var line = ExitTable.MayBeExcused(suspect.Severity) ? ReplyChange.CreateLine(suspect, again) : null;
         return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], name, expected, actual)
         {
-            Wrong = suspect.Opinion.Wrong,
+            Wrong = suspect.Opinion.Wrong ?? (suspect.HasOtherValues ? TwinDifference.OtherValues : null),
             Severity = suspect.Severity,
             ConfirmedBy = suspect.Opinion.ConfirmedBy,
             Fixes = suspect.Opinion.Fixes,

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -19,9 +20,9 @@ internal static class ReplyChange
     public static ApprovalLine CreateLine(Suspect suspect, Reply? again)
     {
         var (protocol, sent) = (suspect.Sequence.Table.Protocol, suspect.Actual.Sent);
-        var (direction, isRejected) = (suspect.Direction, suspect.Opinion.IsRejected);
+        var (direction, isRejected) = (suspect.Direction, suspect.Severity != Severity.Change);
 
-        // A reply that a model rejects is never new or just reworded, and no wider line may cover it.
+        // A wrong reply is never new or just reworded, and no wider line may cover it.
         if (isRejected && direction is Direction.New or Direction.Reworded)
             direction = Direction.Changed;
 

@@ -46,19 +46,34 @@ internal sealed record Suspect(Trial Trial, int At)
         ? $"{Actual.Sent.Operation} is accepted"
         : Trial.NameSymptom(At);
 
-    /// <summary>Whether the candidate answers with an error where the base returns a stored value.</summary>
+    /// <summary>
+    /// Whether the candidate answers with an error where the base returns a stored value. A variant of a request may be
+    /// malformed, so it may also be refused.
+    /// </summary>
     public bool IsUnreadable => Expected.IsSuccess && Actual.IsError && (
-        (Expected.IsReadBack && Sequence.Table.Protocol != RequestTable.Admin)
+        (Expected.IsReadBack && IsOfClient && (Actual.Sent.Variation is null || Actual.IsServerError))
         || TwinDifference.IsUndecryptable(Sequence.Table.Protocol, Actual.Sent.Operation, Expected.Text, Actual.Text));
+
+    /// <summary>Whether the candidate does not return a stored value as the base does.</summary>
+    public bool LosesValue => (Actual.IsSuccess || (Actual.IsError && IsOfClient))
+        && StoredValues.List(Trial, At).Except(StoredValues.List(Trial.Swap(), At), StringComparer.Ordinal).Any();
+
+    /// <summary>
+    /// Whether a value is missing or altered, or a write has left another one, and no referee sides with the candidate.
+    /// A model that allows a choice of values does not explain fewer of them.
+    /// </summary>
+    public bool HasOtherValues => !Opinion.IsCure && (Opinion.IsPlausible
+        ? LosesValue && StoredValues.List(Trial.Swap(), At).Count < StoredValues.List(Trial, At).Count
+        : LosesValue || (Writer is not null && new Suspect(Trial.Swap(), At).LosesValue));
 
     /// <summary>A rejected reply is grave if it shows other contents. A missing value needs a model's word.</summary>
     public Severity Severity => Opinion switch
     {
         _ when Actual.IsLost || Opinion.Returns is not null => Severity.Outage,
-        { IsRejected: true } when IsUnreadable || Writer is not null || Expected.IsReadBack => Severity.Grave,
+        { IsRejected: true } when IsUnreadable || Writer is not null || Expected.IsReadBack || LosesValue =>
+            Severity.Grave,
         { IsRejected: true } => Expected.IsSuccess && Actual.IsServerError ? Severity.Outage : Severity.WrongAnswer,
-        { IsPlausible: false, ConfirmedBy: null, Fixes: null } when Expected.IsReadBack && Actual.IsSuccess
-            && !Actual.IsReadBack => Severity.WrongAnswer,
+        _ when HasOtherValues => Severity.WrongAnswer,
         _ => Severity.Change,
     };
 
@@ -98,6 +113,8 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
 
+    private bool IsOfClient => Sequence.Table.Protocol != RequestTable.Admin;
+
     private string RequestText => $"{Actual.Sent.Operation} {Actual.Sent.Arguments}";
 
     /// <summary>Checks whether another difference probably has the same cause.</summary>
@@ -125,7 +142,7 @@ internal sealed record Suspect(Trial Trial, int At)
             found += next == request.Name || next == request.Operation ? 1 : 0;
         }
 
-        return found > At && Changes.IsSupersetOf(other.Changes);
+        return found > At && Changes.IsSupersetOf(other.Changes) && (LosesValue || !other.LosesValue);
     }
 
     /// <summary>

@@ -138,6 +138,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     /// </summary>
     private bool IsCovered(Suspect suspect, List<Suspect> similar)
     {
+        similar = similar.FindAll(one => one.Severity <= suspect.Severity);
         if (suspect.Opinion.Fixes is { } id)
             return similar.Exists(one => one.Opinion.Fixes == id);
         if (suspect.Opinion.IsCure)

@@ -52,9 +52,12 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     public void RecordServerErrors(List<Reply> baseline) =>
         _baselineErrors.UnionWith(baseline.Where(reply => reply.IsServerError).Select(reply => reply.Text));
 
-    /// <summary>Checks whether the base has carried out any request of a difference's operation.</summary>
-    public bool HasBaseServed(Suspect suspect) =>
-        _served.Contains((suspect.Sequence.Table, suspect.Actual.Sent.Operation));
+    /// <summary>
+    /// Checks whether the base has carried out any request of a difference's operation. A bare HTTP row names none.
+    /// </summary>
+    public bool HasBaseServed(Suspect suspect) => suspect.Actual.Sent is var sent && (sent.IsRawHttp
+        || _served.Contains((suspect.Sequence.Table, sent.Operation))
+        || suspect.Trial.Baseline.Exists(reply => reply.IsSuccess && reply.Sent.Operation == sent.Operation));
 
     public void Doubt(Suspect suspect, string when) => _unconfirmed.Add(Describe(suspect, when));
 

@@ -257,6 +257,33 @@ internal sealed class LifeReviewTests
         }
     }
 
+    [TestCase(LifeViolations.LostSet, "s.1: key 1, n1, epoch 0")]
+    [TestCase(LifeViolations.ClearStore, "s.1: key 1, n1, epoch 0", "s.3: cleartext")]
+    public async Task A_violation_of_both_builds_does_not_cover_further_values(string violation, params string[] rows)
+    {
+        var old = Harm("s.1: key 1, n1, epoch 0", "s.3: key 1, n1, epoch 0");
+
+        var report = await RunAsync(old, Harm(rows), "", $"{Stopped}, kek link, start");
+
+        Assert.That(report.FindBroken()?.Cause, Does.Contain("more values are lost or exposed"));
+
+        Build Harm(params string[] left) => (life, _, outcome) => life.Has("kek link")
+            ? outcome.Add(LifeOutcome.Violations, violation).Add(LifeOutcome.Rows, left)
+            : outcome;
+    }
+
+    [TestCase(LifeOutcome.Status, "exits: apply: the key is malformed")]
+    [TestCase(LifeOutcome.Stuck, "it waits")]
+    public async Task A_call_that_is_no_longer_refused_is_looser_even_if_the_node_halts(string field, string fact)
+    {
+        const string Call = "lone, write, stop, start, call bootstrap raft-dek=1";
+        var old = When(life => $"{life}" == Call, LifeOutcome.Answer, "InvalidArgument: the ids must differ");
+
+        var report = await RunAsync(old, When(life => $"{life}" == Call, field, fact), "", Call);
+
+        Assert.That(report.ListApprovals().Select(line => line.Direction), Is.EqualTo([Direction.Looser]));
+    }
+
     private static string Approve(TwinReport report) =>
         new ApprovedChanges("file", "").Update(report, addsLooser: true);
 

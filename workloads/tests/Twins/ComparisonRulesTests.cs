@@ -272,6 +272,33 @@ internal sealed class ComparisonRulesTests
         Assert.That(row.Check("", "x"), Is.EqualTo(Verdict.Valid));
     }
 
+    [TestCase("""{"Body":"needle-1234"}""", ExpectedResult = null)]
+    [TestCase("""{"Body":"needle-12","Size":11}""", ExpectedResult = ApprovalLine.RejectedOption)]
+    [TestCase("""{"Size":11}""", ExpectedResult = ApprovalLine.RejectedOption)]
+    [TestCase("""{"error":"ERR corrupt"}""", ExpectedResult = "a fix")]
+    public async Task<string?> A_value_that_no_model_knows_is_not_lost_by_a_plain_approval(string reply)
+    {
+        var report = await CompareAsync(Create("""{"Body":"needle-1234","Size":11}"""), Create(reply));
+
+        var plain = new ApprovedChanges("file", new ApprovedChanges("file", "").Update(report, addsLooser: false));
+        var needed = report.FindBroken() is null ? report.ListApprovals().Single().Option : "a fix";
+        Verdict[] verdicts = [plain.ApplyTo(report).Verdict, (report with { AllowsChanges = true }).Verdict];
+        Assert.That(verdicts, Is.All.EqualTo(needed is null ? Verdict.Valid : Verdict.Invalid));
+        return needed;
+
+        static SetStore Create(string json) =>
+            new() { Answer = row => row.Operation == "INFO" ? JsonNode.Parse(json) : null };
+    }
+
+    [Test]
+    public async Task A_reply_that_the_model_rejects_needs_an_option_of_its_own()
+    {
+        var report = await CompareAsync(CountTwice(1), CountTwice(3));
+
+        Assert.That(report.ListApprovals().Select(line => line.Option), Is.EqualTo([ApprovalLine.RejectedOption]));
+        Assert.That(new ApprovedChanges("file", "").Update(report, addsLooser: false), Is.Empty);
+    }
+
     private static SetStore CountTwice(long count) => new() { RepeatCounts = count };
 
     private static ApprovedChanges Approve(TwinReport report) =>

@@ -22,7 +22,7 @@ internal sealed class ApproveCommand
 
     private const string Details = """
         Read each new file and give its reason before you commit it.
-        Exit codes: 0 all changes are approved, 1 something is broken or needs --looser.
+        Exit codes: 0 all changes are approved, 1 something is broken or needs an option.
         """;
 
     /// <summary>The values of <c>errno</c> for a full disk and a used-up quota.</summary>
@@ -38,9 +38,14 @@ internal sealed class ApproveCommand
     private readonly ApprovalsOption _file =
         new("The folder to write to, or a file with a line for each change. [default: the project's]");
 
-    private readonly Option<bool> _looser = new("--looser")
+    private readonly Option<bool> _looser = new(ApprovalLine.LooserOption)
     {
         Description = "Also approves that the build accepts what the base refuses.",
+    };
+
+    private readonly Option<bool> _rejected = new(ApprovalLine.RejectedOption)
+    {
+        Description = "Also approves replies that a model rejects, or that lack a value which the base returns.",
     };
 
     private readonly KnownIssueOptions _known = new();
@@ -48,8 +53,10 @@ internal sealed class ApproveCommand
     public static DetailedCommand Create()
     {
         var approve = new ApproveCommand();
-        var command =
-            new DetailedCommand("approve", Summary, Details) { approve._result, approve._file, approve._looser };
+        var command = new DetailedCommand("approve", Summary, Details)
+        {
+            approve._result, approve._file, approve._looser, approve._rejected,
+        };
         foreach (var option in approve._known.OfLists.Where(option => option.Name != "--accept-known"))
             command.Add(option);
         command.SetAction(approve.RunAsync);
@@ -128,7 +135,7 @@ internal sealed class ApproveCommand
         if (report.Differences.Any(one => report.Fails(one) && one.Line is null))
             throw new BadInputException($"{source} was written by an earlier release: compare again, then approve.");
         var isAllowed = approved.ListMissing(report)
-            .ToLookup(line => parsed.GetValue(_looser) || line.Direction != Direction.Looser);
+            .ToLookup(line => line.Option is not { } name || parsed.GetValue<bool>(name));
         var done = Write(parsed, place, approved, report, [.. isAllowed[true]]);
         done.ForEach(line => Print(parsed, line));
         if (report.Doubts is [var doubt, ..])
@@ -140,13 +147,16 @@ internal sealed class ApproveCommand
         Print(parsed, added + removed == 0
             ? $"{approved.Path} is unchanged."
             : $"{approved.Path}: {TextLayout.Count(added, unit)} written, {removed} removed. {advice}");
-        if (!isAllowed.Contains(false))
-            return ExitCode.Valid;
-        foreach (var line in isAllowed[false])
-            Print(parsed, $"  {(place.Folder is null ? line : ApprovalWords.Summarize(line, seen: null))}");
-        Print(parsed, "Not approved: the build accepts what the base refuses. "
-            + $"If that is intended, add {_looser.Name}.");
-        return ExitCode.Invalid;
+        foreach (var same in isAllowed[false].GroupBy(line => line.Option, StringComparer.Ordinal))
+        {
+            foreach (var line in same)
+                Print(parsed, $"  {(place.Folder is null ? line : ApprovalWords.Summarize(line, seen: null))}");
+            Print(parsed, same.Key == _looser.Name
+                ? $"Not approved: the build accepts what the base refuses. If that is intended, add {same.Key}."
+                : $"Not approved: these replies seem wrong. If you have checked that they are right, add {same.Key}.");
+        }
+
+        return isAllowed.Contains(false) ? ExitCode.Invalid : ExitCode.Valid;
     }
 
     private List<string> Write(

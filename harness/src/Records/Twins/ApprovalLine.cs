@@ -18,6 +18,7 @@ internal sealed partial record ApprovalLine(
     string Digest, Direction Direction, string Subject, ImmutableArray<string> Items, string Example)
 {
     public const int DigestLength = 12;
+    public const string LooserOption = "--looser", RejectedOption = "--rejected";
 
     private const string Separator = " | ", ExampleMark = "; example: ", Arrow = "\" -> \"";
     private const string ValuesMark = "; now: ", RequestsMark = "; requests: ";
@@ -34,6 +35,11 @@ internal sealed partial record ApprovalLine(
     /// <summary>The protocol of an example that is a request; null for a life.</summary>
     public string? Protocol => Example.Split(": ", 2) is [var name, _] && name.All(char.IsAsciiLetterOrDigit)
         ? name
+        : null;
+
+    /// <summary>The option without which <c>approve</c> does not write this line; null if it needs none.</summary>
+    public string? Option => Direction == Direction.Looser ? LooserOption
+        : Subject.EndsWith(TwinDifference.Rejected, StringComparison.Ordinal) ? RejectedOption
         : null;
 
     /// <summary>The direction and the subject, as a line begins.</summary>

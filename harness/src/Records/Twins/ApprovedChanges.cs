@@ -70,9 +70,9 @@ internal sealed class ApprovedChanges(string path, ImmutableArray<ApprovalFile> 
     /// Returns the text of a single list with the missing lines, and without expired lines and the marks of a git
     /// conflict. Comments stay, and so do the lines about which the report says nothing.
     /// </summary>
-    /// <param name="addsLooser">Whether lost guards are approved too.</param>
+    /// <param name="addsLooser">Whether the lines that need an option are written too.</param>
     public string Update(TwinReport report, bool addsLooser) =>
-        Update(report, ListMissing(report).Where(line => addsLooser || line.Direction != Direction.Looser));
+        Update(report, ListMissing(report).Where(line => addsLooser || line.Option is null));
 
     /// <inheritdoc cref="Update(TwinReport, bool)"/>
     public string Update(TwinReport report, IEnumerable<ApprovalLine> added)

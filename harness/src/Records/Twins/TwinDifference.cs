@@ -14,8 +14,11 @@ namespace Elastickv.Jepsen.Harness.Records.Twins;
 internal sealed record TwinDifference(
     string Cause, ImmutableArray<string> Requests, string Operation, string Baseline, string Candidate)
 {
-    /// <summary>Ends the subject of a reply that a model rejects.</summary>
+    /// <summary>Ends the subject of a reply that a model rejects, or that lacks a stored value.</summary>
     public const string Rejected = " (rejected)";
+
+    /// <summary>The objection to a reply that no model rejects, but that lacks a value which the base returns.</summary>
+    public const string OtherValues = "it does not return the stored values";
 
     private readonly string? _approval;
 

@@ -152,14 +152,32 @@ internal sealed partial class StepComparison
             .Select(read => CompareRead(read, old.GetValueOrDefault(read), now.GetValueOrDefault(read)))
             .OfType<LifeChange>());
 
-        // A harmed base is no reference for the state.
+        var oneSided = old.Keys.Union(now.Keys).Except(old.Keys.Intersect(now.Keys)).Select(read => read.Name);
+        var facts = new FactChanges(_trial, Subject, _ignored, [.. oneSided]).List().ToLookup(AddsToHarm);
+        changes.AddRange(facts[true].Select(one => one with { Direction = Direction.Broken, Hides = null }));
+
+        // A harmed base is no reference for the rest of the state.
         if (_spared is not [] && _course.Runs)
             return [.. changes, SpareHarm()];
-        var oneSided = old.Keys.Union(now.Keys).Except(old.Keys.Intersect(now.Keys)).Select(read => read.Name);
-        var facts = new FactChanges(_trial, Subject, _ignored, [.. oneSided]).List()
-            .Where(one => !IsEffect(one) && !IsLostByBase(one));
-        return [.. changes, .. facts.Select(one =>
-            one with { Fixes = bugs.FindCorrection(Life, one.Field, one.Old, one.Now)?.Id })];
+        return [.. changes, .. facts[false].Where(one => !IsEffect(one) && !IsLostByBase(one))
+            .Select(one => one with { Fixes = bugs.FindCorrection(Life, one.Field, one.Old, one.Now)?.Id })];
+    }
+
+    /// <inheritdoc cref="LifeChange.AddsToHarm"/>
+    private bool AddsToHarm(LifeChange fact)
+    {
+        var (name, form) = LifeViolations.Split(fact.Now is "" ? fact.Old : fact.Now);
+        var violation = (fact.Field, fact.Now, form) switch
+        {
+            (LifeOutcome.Rows, "", _) => name.StartsWith('r') ? LifeViolations.LostPut : LifeViolations.LostSet,
+            (LifeOutcome.Rows, _, "cleartext") => LifeViolations.ClearStore,
+            (LifeOutcome.Entries, not "", "cleartext") => LifeViolations.ClearLog,
+            _ => "",
+        };
+        return Value.IsMatch(name) && _old[LifeOutcome.Violations].Contains(violation)
+            && _now[LifeOutcome.Violations].Contains(violation) && Has(_old) && Has(_now) == fact.Now is not "";
+
+        bool Has(LifeOutcome side) => side[fact.Field].Any(one => LifeViolations.Split(one).Kind == name);
     }
 
     /// <summary>

@@ -112,6 +112,7 @@ internal static class ApprovalWords
     private static string NameJudge(ApprovalLine line, TwinDifference? seen) => line.Subject.Split(' ')[0] switch
     {
         _ when seen?.Wrong?.StartsWith("redis-server", StringComparison.Ordinal) == true => "WRONG by redis-server",
+        _ when seen?.Wrong == TwinDifference.OtherValues => "WRONG by the stored values",
         "redis" => "WRONG by the Redis model",
         "dynamodb" => "WRONG by the DynamoDB model",
         var protocol => $"WRONG by the {protocol.ToUpperInvariant()} model",
