@@ -32,8 +32,9 @@ internal static class Directions
         (Exits or Crashes, Accepts) when step is { IsStart: true, IsRefusedByBug: true } => Direction.Safer,
         (Exits or Crashes, _) => Direction.Looser,
 
-        // A base that waits for ever at bad input does not serve it, so that is a guard too.
-        (Stalls, Accepts) => step.HasBadInput ? Direction.Looser : Direction.Safer,
+        // A damaged node that does not serve is guarded. Nothing says whether a stalled call would have been accepted.
+        (Stalls, Accepts) when !step.HasBadInput => Direction.Safer,
+        (Stalls, Accepts) when step.IsStart => Direction.Looser,
         (Refuses, Accepts) => step is { StallsBase: true, HasBadInput: false } ? Direction.Safer : Direction.Looser,
         (Accepts, Refuses or Lacks) when !step.StoresKeys =>
             step.HarmsBase || step.StallsBase ? Direction.Safer : Direction.Stricter,
