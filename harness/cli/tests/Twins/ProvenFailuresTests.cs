@@ -42,7 +42,7 @@ internal sealed class ProvenFailuresTests : IDisposable
         _proven.Add(Exit);
 
         var stored = TwinReport.Read(_folder.Path)!;
-        Assert.That($"{_output}", Does.Match("(?s)^FAILED lives: it stops.*1. write.*replay: .*twins-repro-"));
+        Assert.That($"{_output}", Does.Match("(?s)^FAILED it stops.*1. write.*replay: .*twins-repro-"));
         Assert.That(stored.Verdict, Is.EqualTo(Verdict.Invalid));
         Assert.That(stored.Doubts.Single(), Is.EqualTo("its lives were interrupted"));
     }
@@ -59,7 +59,7 @@ internal sealed class ProvenFailuresTests : IDisposable
 
         Assert.That(
             $"{_output}".Split('\n').Where(line => line.StartsWith("FAILED", StringComparison.Ordinal)),
-            Is.EqualTo([$"FAILED {Exit.Cause}", $"FAILED, shrunk: {shrunk.Cause}", "FAILED lives: it stops: c"]));
+            Is.EqualTo([$"FAILED {Exit.Title}", $"FAILED, shrunk: {shrunk.Title}", "FAILED it stops: c"]));
         Assert.That(TwinReport.Read(_folder.Path)!.Differences.Select(one => one.Cause[^1]), Is.EqualTo("bc"));
     }
 }

@@ -56,7 +56,7 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
     private ReportItem Describe(TwinDifference difference)
     {
         var fails = report.Fails(difference);
-        var text = difference.Returns is { } id ? $"{id} is back: {difference.Cause}" : difference.Cause;
+        var text = difference.Returns is { } id ? $"{id} is back: {difference.Title}" : difference.Title;
         string[] options = node is null ? [] : [.. ReplayCommand.ReproOptions(node)];
         var label = fails && difference.Returns is not null ? "failed" : report.Label(difference);
         return new(label, text, fails ? Tone.Bad : Tone.Warning)

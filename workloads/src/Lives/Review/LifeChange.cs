@@ -59,7 +59,7 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
     public string? Objection => this switch
     {
         { Field: LifeOutcome.Missed } => "a step that was not tested has not passed",
-        { Direction: Direction.Broken } => "it breaks an invariant, which no approval can allow",
+        { Direction: Direction.Broken } => "a node must never do that, whatever is approved",
         { Direction: Direction.Safer or Direction.New or Direction.Reworded } => null,
         { Direction: Direction.Halts } => "the base's node does not stop or stall in this way",
         { Field: LifeOutcome.Queries or LifeOutcome.Writes or LifeOutcome.Leftovers } => null,

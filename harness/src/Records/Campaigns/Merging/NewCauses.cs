@@ -62,7 +62,7 @@ internal static class NewCauses
             [
                 .. from cause in causes ?? []
                    where cause?["sorted"]?.Deserialize<CauseClass>(CampaignVerdictFile.Options)
-                       is not (null or CauseClass.OldBug)
+                       is not (null or CauseClass.OldBug) && (bool?)cause!["old"] != true
                    let step = (string?)cause!["step"]
                    select new CauseIdentity("", (string?)cause!["signature"]) { Step = step }.Appearance,
             ];

@@ -49,6 +49,7 @@ internal static class CampaignVerdictFile
                 found.Runs,
                 found.SeenOnce,
                 Sorted = found.Sorted?.Class,
+                Old = found.Sorted?.IsOld,
                 Requests = found.Requests?.Path,
                 Replay = found.Quickest.Run.Command,
                 found.Quickest.Entry.Folder,

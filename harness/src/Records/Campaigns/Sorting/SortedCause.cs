@@ -19,14 +19,15 @@ internal sealed record SortedCause(Ruling Ruling, Severity Severity, string Last
         _ => CauseClass.OldBug,
     };
 
-    public bool IsRegression => Trials.Any(trial => trial.Result.Verdict == Verdict.Invalid);
+    public bool IsRegression => Ruling == Ruling.Worse && !Trials.IsEmpty;
 
-    public bool IsOld => !IsRegression && Trials.Any(trial => trial.Result.Base.Shown > 0);
+    public bool IsOld => Ruling == Ruling.Alike;
 
     public string Label => Class switch
     {
-        CauseClass.Grave => "always fails",
-        CauseClass.Regression => $"regression since {LastGood}",
+        CauseClass.Grave when IsOld => "old bug, but grave",
+        CauseClass.Grave when !IsRegression => "grave, and may be old or new",
+        CauseClass.Grave or CauseClass.Regression => $"regression since {LastGood}",
         CauseClass.OldBug => "old bug, newly seen",
         CauseClass.SeenOnce => "seen once",
         _ => "may be old or new",

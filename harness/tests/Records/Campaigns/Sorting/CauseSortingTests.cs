@@ -111,6 +111,20 @@ internal sealed class CauseSortingTests : IDisposable
         Assert.That(CampaignConclusion.Of(result, "."), Does.Contain("In a repeat it exposed or lost data"));
     }
 
+    [TestCase(CauseStatus.Shared, "old bug, but grave", "This is an old bug", 0)]
+    [TestCase(CauseStatus.New, "regression since d9a031d", "Fix or revert a commit since d9a031d", 1)]
+    public void A_grave_finding_says_whether_it_is_old(CauseStatus status, string label, string next, int notOld)
+    {
+        var trial = (status == CauseStatus.New ? OnNew : OnBoth) with { IsGrave = true };
+        var folder = Store("1/1", ["swarm-stale-read"], (Stale, trial));
+        var result = Merge();
+        AtomicFile.Write(folder.Verdict, file => CampaignVerdictFile.Write(result, file));
+
+        Assert.That(
+            CampaignConclusion.Of(result, "."), Does.StartWith($"1. [{label}]").And.Contain($"Next step: {next}"));
+        Assert.That(NewCauses.ListNotOld(folder.Root), Has.Count.EqualTo(notOld));
+    }
+
     [Test]
     public void Without_a_last_good_build_a_new_cause_fails()
     {
