@@ -23,7 +23,7 @@ internal sealed class LocalMachine(
         var (quota, before) = (kernel.ReadCpuQuota(), _throttled);
         _throttled = quota?.ThrottledPeriods ?? 0;
 
-        // The count covers the whole host, so a quota matters only while it is used up.
+        // The tasks are those of the whole host, so divide by our quota only while it throttles us.
         return tasks / (_throttled > before ? quota!.Value.Cores : Math.Max(processors, 1));
     }
 

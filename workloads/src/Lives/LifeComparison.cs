@@ -127,7 +127,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// <summary>Runs the lives of open bugs, which show their fixes, the guard cases, and the opened states.</summary>
     private async Task RunRequiredAsync()
     {
-        // A change that a phase already shows hides its effects in the cases, so the phases come first.
+        // Run the plain phases before the guard cases, so that a change in a phase is not reported for each case.
         var byKind = Guards.Where(one => GuardTime is null || !one.Life.HasVoters).ToLookup(one => one.Life.HasVoters);
         var windows = _work.Start(() => RunCasesAsync(byKind[true]));
         await RunListedAsync(LifeBugs.ListShortest(bugs.Open));
@@ -163,7 +163,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
                 Coverage.AddCase(guard, last);
         });
 
-        // If a third of the windows differ, the builds do.
+        // Load cannot explain differences in over a third of the windows, so the retries stop there.
         bool MayBeDisturbed(List<LifeTrial> all) => life.HasVoters
             && all.Exists(one => one.Differs || one.Missed is not null)
             && Interlocked.Increment(ref _disturbed) <= 1 + (Guards.Count(one => one.Life.HasVoters) / 3);

@@ -125,7 +125,7 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         IsCopyStale = false;
         var (state, disk) = (isReplay ? origin.State : FindState(life) ?? origin.State, default(DecodedDisk));
 
-        // What ran before belongs to another life.
+        // Read and discard the points that earlier lives have executed.
         await TraceAsync(origin.State, origin, stop);
         foreach (var next in life.ListPrefixes(after: state.Life?.Depth ?? -1))
         {

@@ -24,9 +24,8 @@ internal sealed record TwinDifference(
 
     private const int MaxShown = 600, Context = 100, MaxInLine = 80, LineContext = 30;
 
-    /// <summary>The cause for a reader, who needs no name for the kind of test that has found it.</summary>
     [JsonIgnore]
-    public string Title => Cause.Split(": ", 2) is ["lives", var rest] ? rest : Cause;
+    public string Title => DifferenceTitle.Format(this);
 
     /// <summary>Why it fails unapproved even if other changes are allowed; null if it does not.</summary>
     public string? Wrong { get; init; }

@@ -47,19 +47,19 @@ internal static class TwinHeadline
             null when report.Protocols is [{ Name: "lives" }] => $"{report.Equal} steps show nothing new",
             null => $"{subject} changes none of {report.Equal} answers",
             _ when bugs == 0 && reviews > 0 => report.Doubts.IsEmpty
-                ? $"{CountReviews(reviews)}, and no invariant is broken"
+                ? $"{CountReviews(reviews)}, and nothing else has failed"
                 : $"{CountReviews(reviews)}, and more may be wrong: {string.Join("; ", report.Doubts)}",
-            { Returns: { } id } first => $"{id} is back: {first.Cause}{more}",
-            { IsOfLife: true } first when bugs > 0 => $"{first.Cause}{more}",
-            { SharedExit: not null } first => $"both sides have a bug: {first.Cause}{more}",
-            { } first when bugs > 0 => $"{subject} changes answers: {first.Cause}{more}",
+            { Returns: { } id } first => $"{id} is back: {first.Title}{more}",
+            { IsOfLife: true } first when bugs > 0 => $"{first.Title}{more}",
+            { SharedExit: not null } first => $"both sides have a bug: {first.Title}{more}",
+            { } first when bugs > 0 => $"{subject} changes answers: {first.Title}{more}",
             { } first when report.IsOpen(first) =>
-                $"{subject} changes answers, which no model shows to be wrong: {first.Cause}{more}",
+                $"{subject} changes answers, which no model shows to be wrong: {first.Title}{more}",
             _ when all.Find(one => one.IsApproved) is { } approved =>
-                $"{subject} changes answers as approved: {approved.Cause}{more}",
+                $"{subject} changes answers as approved: {approved.Title}{more}",
             _ when fixes.Any() => $"{subject} fixes {string.Join(", ", fixes)}, and no other change needs a review",
-            { ConfirmedBy: not null } first => $"{subject} corrects answers: {first.Cause}{more}",
-            var first => $"{subject} is only safer or has new features: {first.Cause}{more}",
+            { ConfirmedBy: not null } first => $"{subject} corrects answers: {first.Title}{more}",
+            var first => $"{subject} is only safer or has new features: {first.Title}{more}",
         };
     }
 }

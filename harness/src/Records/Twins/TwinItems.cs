@@ -36,7 +36,7 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
 
     private static string? Explain(Direction? direction) => direction switch
     {
-        Direction.Looser => "A guard of the base is gone.",
+        Direction.Looser => "The base refuses this input. Approve only if that guard is meant to go.",
         Direction.Reworded => "Check that it is the same guard: the first may be gone, so that the next one refuses.",
         _ => null,
     };

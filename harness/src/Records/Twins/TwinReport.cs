@@ -293,8 +293,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         .Concat(ErrorShares.IsEmpty ? [] : ["", $"Errors of the {Baseline} node:", .. ErrorShares]);
 
     /// <summary>
-    /// Formats the first items in detail, and the rest on one line each. Failures come last, where a reader of a log
-    /// begins.
+    /// Formats the first items in detail, and the rest on one line each. The worst comes last, where a reader of a
+    /// log begins.
     /// </summary>
     private IEnumerable<string> FormatExamples()
     {
@@ -307,7 +307,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
         foreach (var item in items.Skip(MaxExamples))
             yield return $"   {item.Label}: {item.Text}";
-        foreach (var item in items.Take(MaxExamples).OrderBy(item => item.Tone))
+        foreach (var item in items.Take(MaxExamples).Reverse().OrderBy(item => item.Tone))
         {
             foreach (var line in item.ListDetails().Prepend(FormatTitle(item)).Prepend(""))
                 yield return line;

@@ -156,7 +156,7 @@ internal sealed partial class StepComparison
         var facts = new FactChanges(_trial, Subject, _ignored, [.. oneSided]).List().ToLookup(AddsToHarm);
         changes.AddRange(facts[true].Select(one => one with { Direction = Direction.Broken, Hides = null }));
 
-        // A harmed base is no reference for the rest of the state.
+        // Only the base has a violation here, so its state is not compared.
         if (_spared is not [] && _course.Runs)
             return [.. changes, SpareHarm()];
         return [.. changes, .. facts[false].Where(one => !IsEffect(one) && !IsLostByBase(one))

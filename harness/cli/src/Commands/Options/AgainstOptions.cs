@@ -18,7 +18,7 @@ internal sealed class AgainstOptions
     private readonly Option<string?> _base = new(DriverRequest.AgainstOption)
     {
         Description = "The base build. If a run has a violation, its plan runs on both builds; the campaign "
-            + "pull-request does not repeat accepted bugs. "
+            + "pull-request skips accepted bugs that the base's stored runs show. "
             + "Exit codes: 1 the candidate is worse, 0 the base shows the same, 2 unknown.",
         HelpName = "BINARY|IMAGE",
     };

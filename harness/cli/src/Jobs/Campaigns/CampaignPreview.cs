@@ -26,8 +26,7 @@ internal static class CampaignPreview
         List<string> lines =
         [
             CampaignQuestion.Of(order.Campaign).Text,
-            $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}, about {minutes} min in all{budget}",
-            $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}{stored}",
+            $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}, about {minutes} min in all{budget}{stored}",
             .. order.Subjects.Select(subject => $"{subject.Driver}"),
         ];
         if (!order.Added.IsEmpty)
@@ -39,9 +38,27 @@ internal static class CampaignPreview
     public static string ListRuns(CampaignOrder order, List<ICampaignStage> stages) => string.Join('\n',
     [
         Summarize(order, new StageTimes(order, stages).Expect([]), isStored: false),
-        .. order.Campaign.Runs.Select(
-            run => PrintableText.Of($"  {run.Id} (about {(int)CampaignTimes.Usual(run.Plan).TotalSeconds} s)")),
+        $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}",
+        .. ListPlanned(order),
         .. order.Campaign.Skipped.Select(one => PrintableText.Of($"  not here: {one.Run.Id}: {one.Reason.Why}")),
         "No node was started. A real campaign first asks the build what it supports, which can change the runs.",
     ]);
+
+    /// <summary>A nightly plans far more runs than fit, so those beyond its budget are only counted.</summary>
+    private static IEnumerable<string> ListPlanned(CampaignOrder order)
+    {
+        var (runs, planned) = (order.Campaign.Runs, TimeSpan.Zero);
+        foreach (var (at, run) in runs.Index())
+        {
+            if (order.Campaign.FillsBudget && planned > order.Budget * order.Jobs)
+            {
+                yield return $"  ... and {TextLayout.Count(runs.Length - at, "more run")}, if time is left";
+                yield break;
+            }
+
+            var time = CampaignTimes.Usual(run.Plan);
+            planned += time;
+            yield return PrintableText.Of($"  {run.Id} (about {(int)time.TotalSeconds} s)");
+        }
+    }
 }

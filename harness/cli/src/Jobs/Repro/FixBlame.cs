@@ -26,7 +26,7 @@ internal sealed record FixBlame(Verdict Verdict, string Text)
         var words = $"reached only now, since the old build cannot take {string.Join(", ", passed)}";
         return Ask(severity == Severity.Grave ? null : default(Tally), isExcused: true, words);
 
-        // Without a trial of the old build that speaks for it, the new one must pass as it would alone.
+        // If the old build has no usable trial, the new one is judged as if it had no base.
         FixBlame Ask(Tally? theirs, bool isExcused, string what) => new(
             ExitTable.Decide(
                 Rule.Decide(new(severity, Standard.Run, seen, theirs)),

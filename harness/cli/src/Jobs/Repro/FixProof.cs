@@ -136,7 +136,7 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     private Verdict AskForReview(KnownIssue issue, TwinReport report, ReproResult rest)
     {
         var changes = report.ListBugs().Select(same => same[0]).Where(report.Fails).ToList();
-        session.Print([.. ReproSession.Indent(rest), "", .. changes.Select(one => $"REVIEW {one.Cause}")]);
+        session.Print([.. ReproSession.Indent(rest), "", .. changes.Select(one => $"REVIEW {one.Title}")]);
         session.Print($"If intended: {report.FormatApproveCommand()}");
         var count = TwinHeadline.CountReviews(changes.Count);
         var objection = changes.Find(one => !one.IsForReview)?.Wrong;

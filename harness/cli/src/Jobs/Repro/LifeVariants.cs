@@ -57,7 +57,7 @@ internal static class LifeVariants
 
     private static IEnumerable<string[]> ListForms(List<Life> bad)
     {
-        // A step that puts back old files keeps its distance to their step.
+        // Make each @N relative, so that the steps can follow any other life.
         string[] steps = [.. bad.Select(one => one.Step.Name + (one.From is { } at ? $" @{at - one.Depth}" : ""))];
         var damage = bad.TakeWhile(one => one.Step.Action is ClusterStep.Damage).Count();
         if (damage > 0)

@@ -57,7 +57,7 @@ internal static class PairedRequests
             var shared = new Tally(earlier.Count(own.Contains), rounds);
             result = ComparedCause.Of(name, new(Severity.Outage, Standard.Request, new(own.Count, rounds), shared));
 
-            // Wrong replies that vary cannot show that the bugs of two builds differ.
+            // If both builds are wrong and the candidate's replies vary, it may be the same bug: no result.
             if (result.Ruling == Ruling.Worse)
                 return earlier.Count > shared.Shown && own.Distinct().Count() > 1 ? null : result;
             if (result.Ruling == Ruling.Alike && rounds >= Standard.Request.Hits)

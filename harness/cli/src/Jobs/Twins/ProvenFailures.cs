@@ -40,7 +40,7 @@ internal sealed class ProvenFailures(TwinRequest request, string folder, TextWri
             var title = $"{item.Label.ToUpperInvariant()}{(isShrunk ? ", shrunk:" : "")} {item.Text}";
             var details = at < MaxInFull ? item.ListDetails() : [];
 
-            // One call, because other lines are being printed meanwhile.
+            // Write it in one call, so that other output cannot interleave.
             output.WriteLine(string.Join('\n', details.Prepend(title).Select(line => PrintableText.Of(line))));
         }
     }

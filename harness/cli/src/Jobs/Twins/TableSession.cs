@@ -90,7 +90,7 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
             admission.Dispose();
         }
 
-        // Work that does not run may be waiting for the room of these clusters.
+        // Other work counts only while it runs: if it is queued, it may be waiting for these clusters to end.
         bool IsBesideWork() => !others.IsCompleted && _queue.Items > 1;
     }
 

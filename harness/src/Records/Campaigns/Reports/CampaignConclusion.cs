@@ -112,9 +112,10 @@ internal static class CampaignConclusion
         return string.Join(' ', parts.OfType<string>());
     }
 
-    private static IEnumerable<string> Untested(CampaignResult result, bool listsAllowed)
+    private static IEnumerable<string> Untested(CampaignResult result, bool isAboutRelease)
     {
-        var gaps = result.Gaps.RemoveAll(gap => gap.IsWaived && !listsAllowed);
+        // Beside a failure, the gaps of a pull request or nightly decide nothing, and are left to the report.
+        var gaps = result.Gaps.RemoveAll(gap => !isAboutRelease && (gap.IsWaived || result.Verdict == Verdict.Invalid));
         (string Title, List<string> Names)[] lists =
         [
             ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => issue.Id)]),

@@ -105,16 +105,18 @@ internal static class JUnitReport
 
     private static XElement Stage(StageReport stage)
     {
-        return Suite(stage.Name, [.. stage.Checks.Select(check => CreateTestCase(stage.Name, check.Name, Report(check)))], 0);
+        var next = stage.Problems.Select(item => item.Next).OfType<Advice>().Take(1).SelectMany(one => one.Lines);
+        var cases = stage.Checks.Select(check => CreateTestCase(stage.Name, check.Name, Report(check)));
+        return Suite(stage.Name, [.. cases], 0);
 
-        static XElement? Report(StageCheck check) => check.Verdict switch
+        XElement? Report(StageCheck check) => check.Verdict switch
         {
             null => Skip(check.Message),
             Verdict.Valid => null,
             _ => new XElement(
                 check.Verdict == Verdict.Invalid ? "failure" : "error",
                 new XAttribute("message", SanitizeXml(check.Message)),
-                SanitizeXml(string.Join('\n', check.Details))),
+                SanitizeXml(string.Join('\n', check.Details.Concat(next)))),
         };
     }
 

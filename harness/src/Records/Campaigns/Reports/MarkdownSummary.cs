@@ -21,10 +21,14 @@ internal static class MarkdownSummary
             Format(document.Disk),
             $"**Promises:** {PromiseSections.Count(document.Promises)}.",
         ];
+
+        // The reason of a failure names the finding that follows anyway.
+        var isNamedBelow = result.Verdict == Verdict.Invalid && !result.Campaign.Tested.IsReference;
+        var reason = isNamedBelow ? "" : document.Answer.Reason;
         string[] paragraphs =
         [
             $"## {document.Question} {document.Answer.Title}",
-            Escape($"{result.Campaign.Name}: {document.Headline} {document.Answer.Reason}".TrimEnd()),
+            Escape($"{result.Campaign.Name}: {document.Headline} {reason}".TrimEnd()),
             .. document.PortableNext is { } next ? [Format(next)] : (string[])[],
             .. document.ListProblems().Select(Format),
             .. document.Worse is { IsEmpty: false } worse ? [Format(worse)] : (string[])[],

@@ -27,7 +27,7 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
         var text = Twins.Describe();
         var items = new TwinItems(Twins, result.Campaign.Tested.Subjects.FirstOrDefault()).List()
             .ToLookup(item => item.Tone == Tone.Bad);
-        var details = items[true].SelectMany(item => ItemText.FormatWhole(item.Text, item)).Concat(Twins.ListScope());
+        var details = items[true].SelectMany(item => ItemText.FormatWhole(item.Text, item));
         return new(names.Suite, [new(names.Case, Twins.Verdict, text) { Details = details }])
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,

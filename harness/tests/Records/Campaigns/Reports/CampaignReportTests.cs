@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 using Elastickv.Jepsen.Harness.Tests.Records.Twins;
 
@@ -100,6 +101,46 @@ internal sealed class CampaignReportTests
         new(new Campaign("nightly", IsComplete: false, [Bad]), [CampaignSample.Outcome(Bad, verdict)])).Next?.Command;
 
     [Test]
+    public void An_unlisted_error_leads_to_the_command_that_accepts_it()
+    {
+        var run = CampaignSample.Outcome(Bad, Verdict.Invalid);
+        var error = new Finding(MechanismCatalogue.KeepsFailing, "ERR no primary") { Subject = "^ERR no primary$" };
+        var cause = new Cause(MechanismCatalogue.KeepsFailing, "an unknown error", error, 1);
+        var result = Result with { Outcomes = [run with { Judgement = run.Judgement! with { Causes = [cause] } }] };
+
+        Assert.That(
+            new CampaignDocument(result).Next?.Command,
+            Is.EqualTo("elastickv-jepsen known-issue store/reset --add-to known-issues.json"));
+    }
+
+    [TestCase(Direction.Looser, "1. a guard is gone at a start; before: exits: bad key")]
+    [TestCase(Direction.Stricter, "1. a start is now refused: runs")]
+    [TestCase(Direction.Changed, "1. a start has another result: exits: bad key -> runs")]
+    public void A_change_is_named_in_plain_words_and_JUnit_has_its_next_step(Direction direction, string title)
+    {
+        var line = ApprovalLine.Create(direction, "start", ["phase GBS"], "groups, restart", "exits: bad key");
+        var cause = $"lives: {line.Title}: phase GBS";
+        var change = new TwinDifference(cause, ["0. start"], "status", "exits: bad key", "runs")
+        {
+            IsOfLife = true,
+            Direction = direction,
+            Subject = "start",
+            Approval = $"{line}",
+        };
+        var report = LifeSample.Create(hasBase: true) with { Differences = [change], NotCompared = ["DBSIZE"] };
+        var result = new CampaignResult(new Campaign("pull-request", IsComplete: false, []), [])
+        {
+            Stages = [new AnswersResult(report with { ApprovalFile = "approved/" })],
+        };
+
+        var screen = CampaignConclusion.Of(result, "folder");
+        var junit = ReadJUnit(result).Descendants("failure").Single();
+
+        Assert.That(screen, Does.StartWith($"{title}\n").And.Not.Contains("GBS").And.Not.Contains("lives"));
+        Assert.That(junit.Value, Does.Contain("elastickv-jepsen approve").And.Not.Contains("DBSIZE"));
+    }
+
+    [Test]
     public void JUnit_has_a_case_for_each_scenario_and_checker_whatever_the_seed()
     {
         var root = ReadJUnit();
@@ -180,10 +221,10 @@ internal sealed class CampaignReportTests
             .And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }
 
-    private static XElement ReadJUnit()
+    private static XElement ReadJUnit(CampaignResult? result = null)
     {
         using var stream = new MemoryStream();
-        JUnitReport.Write(Result, stream);
+        JUnitReport.Write(result ?? Result, stream);
         stream.Position = 0;
         return XElement.Load(stream);
     }

@@ -74,7 +74,7 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
     {
         [] => "The tests found bugs that have not been accepted.",
         _ when failures.TrueForAll(item => item.Label == ReportItem.Review) =>
-            $"{TwinHeadline.CountReviews(failures.Count)}.",
+            $"{TwinHeadline.CountReviews(failures.Count)}. The first: {ShortText.Of(failures[0].Text).TrimEnd('.')}.",
         [var only] => $"The failure: {ShortText.Of(only.Text).TrimEnd('.')}.",
         _ => $"The first of {failures.Count} failures: {ShortText.Of(failures[0].Text).TrimEnd('.')}.",
     };

@@ -33,6 +33,15 @@ internal static class NextStep
         var replay = cause.Requests?.Command ?? cause.Quickest.Run.Command;
         if (verdict != Verdict.Invalid)
             return new("Too few repeats showed whether a finding is new. Run the check again with more time.", null);
+        var run = cause.Quickest.Entry.Folder ?? "RUN";
+        if (LawfulEntry.Suggest(cause.Cause) is not null)
+        {
+            return new(
+                "A node returns an error that the suite does not know. If it is a bug, fix it. If it is harmless, "
+                    + "such as an old error in new words, accept it and commit the file:",
+                ShellWords.Join(["elastickv-jepsen", "known-issue", run, "--add-to", KnownIssueFile.Name]));
+        }
+
         if (cause.Compared is not null)
             return new("Fix your change: the base does better in the same test. To see the finding again:", replay);
         if (!cause.Cause.Unfixed.IsEmpty)
@@ -46,6 +55,6 @@ internal static class NextStep
             : "No base has shown whether this bug is old or new.";
         return new(
             $"{age} File it, and then fix it or accept it with known-issue. For its bug report:",
-            ShellWords.Join(["elastickv-jepsen", "explain", cause.Quickest.Entry.Folder ?? "RUN"]));
+            ShellWords.Join(["elastickv-jepsen", "explain", run]));
     }
 }
