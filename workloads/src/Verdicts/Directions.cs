@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Verdicts;
 /// <remarks>A broken invariant is not a difference of endings, so its checker gives it its direction.</remarks>
 internal static class Directions
 {
-    /// <summary>Applies the first rule that matches. docs/twins.md prints them as a table.</summary>
+    /// <summary>Applies the first rule that matches. docs/approve.md prints them as a table.</summary>
     public static Direction Decide(Ending old, Ending now, Circumstances step = default) => (old, now) switch
     {
         (Lacks, not Lacks) => Direction.New,

@@ -22,15 +22,17 @@ internal sealed class ContentsTests
         Is.SupersetOf(ManualPage.Names.Where(name => name.StartsWith("docs/", StringComparison.Ordinal))));
 
     [Test]
-    public void The_pages_of_the_first_five_tasks_have_at_most_9000_words()
+    public void The_pages_of_the_first_five_tasks_have_at_most_6000_words()
     {
         var pages = new ManualPage(Contents, Read(Contents).Split("\n6. ")[0]).Links.Select(link => link.File);
 
-        var words = pages.Distinct()
-            .Sum(page => Read(page).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Length);
-
-        Assert.That(words, Is.InRange(1, 9000));
+        Assert.That(pages.Distinct().Sum(CountWords), Is.InRange(1, 6000));
     }
+
+    [Test]
+    public void The_way_from_a_red_check_to_green_has_at_most_2000_words() => Assert.That(
+        CountWords("docs/failures.md") + CountWords("docs/approve.md") + CountWords("docs/known-issues.md"),
+        Is.AtMost(2000));
 
     [TestCase("only, or far more, on your build", Ruling.Worse)]
     [TestCase("on both builds alike", Ruling.Alike)]
@@ -66,6 +68,9 @@ internal sealed class ContentsTests
     [TestCase("workarounds.md", "## Workarounds")]
     public void A_page_that_a_release_names_still_has_its_subject(string page, string subject) =>
         Assert.That(Read($"docs/{page}"), Does.Contain(subject));
+
+    private static int CountWords(string page) =>
+        Read(page).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Length;
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(Checkout.Root, page));
 }
