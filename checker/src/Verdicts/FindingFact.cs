@@ -27,4 +27,8 @@ internal enum FindingFact
     /// <summary>The wrong reply is a score that is not a number, between <c>MULTI</c> and <c>EXEC</c>.</summary>
     [JsonStringEnumMemberName("nan-in-multi")]
     NanInMulti,
+
+    /// <summary>A row and a log entry share the nonce, so a storage key and a Raft key have one material.</summary>
+    [JsonStringEnumMemberName("row-and-entry")]
+    RowAndEntry,
 }

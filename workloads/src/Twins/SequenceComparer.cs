@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
@@ -130,8 +132,14 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     {
         var what = $"requests{trial.Sequence.Route.Description}, whose cluster cannot be set up: {trial.SetupFailure}";
         _unusable.Add(trial.Sequence.Route);
-        ledger.Omit(what);
-        judge.Warn($"not compared: {what}");
+        var limit = trial.Sequence.Route.Name == Route.SplitLeaders.Name
+            ? judge.Listed.Concat(judge.Known).FirstOrDefault(NeedsOneLeader)
+            : null;
+        ledger.Omit(limit is null ? what : $"{what} ({limit.Id} may explain that)");
+        if (limit is null)
+            judge.Warn($"not compared: {what}");
+
+        static bool NeedsOneLeader(KnownIssue issue) => issue.Signature.Contains(RunKinds.NeedsOneLeader.Name);
     }
 
     private string? FindIssue(Trial trial) =>

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
 using Microsoft.Extensions.Time.Testing;
@@ -51,6 +52,24 @@ internal sealed class RouteTests
         Assert.That(candidate.Tries, isShared ? Is.EqualTo(1) : Is.GreaterThan(1));
         Assert.That(warnings.Single(), Does.Contain(Route.OwnKeys.Description).And.EndsWith("it takes no writes"));
         Assert.That(report.NotCompared, Has.One.Contains("cannot be set up"));
+    }
+
+    [Test]
+    public async Task A_cluster_that_a_listed_bug_keeps_from_serving_is_named_without_a_warning()
+    {
+        var (reader, time, warnings) = (new TableReader(), new FakeTimeProvider(), new List<string>());
+        reader.Add("table", Table);
+        var comparison = new TwinComparison(new(new WithoutOwnKeys(), new WithoutOwnKeys(), time), reader.Tables, time)
+        {
+            Derives = true,
+            MinDerived = 1,
+            Judge = new() { Warn = warnings.Add, Known = KnownIssueFile.ShippedIssues },
+        };
+
+        var report = await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);
+
+        Assert.That(warnings, Is.Empty);
+        Assert.That(report.NotCompared, Has.One.Contains("U-23"));
     }
 
     private sealed class WithoutOwnKeys : ITwin

@@ -39,6 +39,9 @@ internal static partial class ErrorSignature
         };
     }
 
+    /// <summary>Checks whether a signature's last clause has as many words as are kept of one.</summary>
+    public static bool MayBeCut(string signature) => signature.Split(": ")[^1].Split(' ').Length == MaxWords;
+
     /// <summary>Formats a signature for display, inserting N where the original error has a number.</summary>
     public static string AddPlaceholders(string signature, string error)
     {

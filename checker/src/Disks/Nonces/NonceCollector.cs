@@ -134,7 +134,7 @@ internal sealed class NonceCollector(
     private Nonce Add(DiskImage image, string file, long offset, Envelope envelope, KnownKey key, StoredRow? row)
     {
         var nonce = Nonce.Parse(envelope.NonceBytes);
-        var use = new NonceUse(NonceLedger.Tag(envelope), image, file, offset);
+        var use = new NonceUse(NonceLedger.Tag(envelope), image, file, offset) { IsOfRow = row is not null };
         if (nonce.Count == 0)
             notes.Violation(EnvelopeKinds.NonceZero, image.Node, kind => About(kind,
                 $"nonce {nonce} has counter 0, but counters start at 1", image, file, offset, row));
@@ -165,7 +165,11 @@ internal sealed class NonceCollector(
     {
         var (node, label) = (use.Image.Node, use.Image.Label);
         var captures = run.Timeline.Where(entry => entry.Kind == RunEventKind.Capture).ToList();
-        finding = finding with { Time = captures.FindLast(capture => capture.Name == label)?.Time };
+        finding = finding with
+        {
+            Time = captures.FindLast(capture => capture.Name == label)?.Time,
+            Fact = before.IsOfRow == use.IsOfRow ? null : FindingFact.RowAndEntry,
+        };
         if (++CollectionsMarshal.GetValueRefOrAddDefault(_reuses, (node, label, use.File), out _) > MaxTraced)
             return finding;
 

@@ -63,7 +63,7 @@ internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memo
         _slots.Position = position;
         _slots.ReadExactly(bytes);
         var slot = MemoryMarshal.Read<Slot>(bytes);
-        return new NonceUse(slot.Tag, _files[slot.File].Image, _files[slot.File].File, slot.Offset);
+        return new(slot.Tag, _files[slot.File].Image, _files[slot.File].File, slot.Offset) { IsOfRow = slot.IsOfRow };
     }
 
     private void Write(long position, NonceUse use)
@@ -81,11 +81,11 @@ internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memo
         }
 
         Span<byte> bytes = stackalloc byte[SlotSize];
-        MemoryMarshal.Write(bytes, new Slot(use.Tag, use.Offset, _files.Count - 1));
+        MemoryMarshal.Write(bytes, new Slot(use.Tag, use.Offset, _files.Count - 1, use.IsOfRow));
         _slots.Position = position;
         _slots.Write(bytes);
     }
 
     [StructLayout(LayoutKind.Sequential, Size = SlotSize)]
-    private readonly record struct Slot(UInt128 Tag, long Offset, int File);
+    private readonly record struct Slot(UInt128 Tag, long Offset, int File, bool IsOfRow);
 }

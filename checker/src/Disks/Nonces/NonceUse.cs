@@ -10,6 +10,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 /// <param name="Tag">The tag of the envelope: another tag means other content.</param>
 internal readonly record struct NonceUse(UInt128 Tag, DiskImage Image, string File, long Offset)
 {
+    /// <summary>Whether the envelope is that of a row, and not of a log entry.</summary>
+    public bool IsOfRow { get; init; }
+
     /// <summary>Rereads the file and returns the row at this location, or null.</summary>
     public StoredRow? Row()
     {

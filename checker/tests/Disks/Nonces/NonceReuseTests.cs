@@ -50,6 +50,19 @@ internal sealed class NonceReuseTests
         Check(Sketch.Run(Sketch.Node("n1").WithStore(Sketch.Writer(1, writer), Sketch.Sealed("a", 7, epoch: 2))))
             .Findings.Single().Fact;
 
+    [TestCase(true, ExpectedResult = FindingFact.RowAndEntry)]
+    [TestCase(false, ExpectedResult = null)]
+    public FindingFact? A_reuse_says_whether_a_row_shares_its_nonce_with_the_log(bool isEntry)
+    {
+        const ulong Index = ForgedCluster.RaftCutover + 1;
+        var other = isEntry
+            ? Sketch.Node("n2", [.. Sketch.Empty(2, (int)Index - 1), Sketch.Put(Index, "b", [1])])
+            : Sketch.Node("n2").WithStore(Sketch.Sealed("b", Index, key: 2));
+
+        return Check(Sketch.Run(Sketch.Node("n1").WithStore(Sketch.Sealed("a", Index, key: 2)), other))
+            .Findings.Single(one => one.Kind == "nonce-reused").Fact;
+    }
+
     /// <summary>The node is captured at 5 s without the reuse, and at 9 s with it.</summary>
     [TestCase(1, 6, 2, false)]
     [TestCase(6, 1, 2, false)]

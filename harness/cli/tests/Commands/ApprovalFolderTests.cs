@@ -35,7 +35,23 @@ internal sealed class ApprovalFolderTests : IDisposable
         var text = await File.ReadAllTextAsync(Directory.GetFiles(Changes, "looser-*").Single());
         Assert.That(text, Does.Match(
             "(?s)two Raft groups.*make the raft cutover.*Before:\\s+refused.*Now:\\s+accepted.*YES.*Reason:"));
+        Assert.That(text, Does.Contain("indexes are …"));
         Assert.That((await RunAsync("judge", result)).Code, Is.Not.EqualTo(ExitCode.Invalid));
+    }
+
+    [Test]
+    public async Task A_wrong_reply_needs_its_flag_and_its_file_says_that_it_is_wrong()
+    {
+        var result = StoreReply($"GET{TwinDifference.Rejected}");
+
+        var (plain, looser) = (await RunAsync("approve", result), await RunAsync("approve", result, "--looser"));
+        var (isWritten, judged) = (Directory.Exists(Changes), await RunAsync("judge", result));
+        var forced = await RunAsync("approve", result, "--rejected");
+
+        Assert.That((plain.Code, looser.Code, isWritten, forced.Code), Is.EqualTo((1, 1, false, 0)));
+        Assert.That(judged.Output, Does.Contain(" --rejected"));
+        Assert.That(
+            await File.ReadAllTextAsync(Directory.GetFiles(Changes).Single()), Does.StartWith("WRONG by the Redis"));
     }
 
     [Test]

@@ -38,9 +38,10 @@ internal sealed partial record ApprovalLine(
         : null;
 
     /// <summary>The option without which <c>approve</c> does not write this line; null if it needs none.</summary>
-    public string? Option => Direction == Direction.Looser ? LooserOption
-        : Subject.EndsWith(TwinDifference.Rejected, StringComparison.Ordinal) ? RejectedOption
-        : null;
+    public string? Option => Direction == Direction.Looser ? LooserOption : IsRejected ? RejectedOption : null;
+
+    /// <summary>Whether the new reply is known to be wrong.</summary>
+    public bool IsRejected => Subject.EndsWith(TwinDifference.Rejected, StringComparison.Ordinal);
 
     /// <summary>The direction and the subject, as a line begins.</summary>
     public string Title => $"{Spell(Direction)} {Subject}".TrimEnd();

@@ -229,7 +229,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
             "elastickv-jepsen",
             "approve",
             relative is ['.', '.', ..] or ['-', ..] ? folder : relative,
-            .. failing.Exists(one => one.Direction == Direction.Looser) ? ["--looser"] : (string[])[],
+            .. failing.Select(one => one.Line?.Option).OfType<string>().Distinct(StringComparer.Ordinal),
         ]);
     }
 

@@ -89,10 +89,12 @@ internal static class ChangeText
         };
     }
 
-    private static string Quote(LifeChange change, string text) =>
-        change is { Direction: Direction.Changed, Forks: false }
-            ? $"{change.Field}: {(text is "" ? Absent : text)}"
-            : text;
+    private static string Quote(LifeChange change, string text) => change switch
+    {
+        { Direction: Direction.Changed, Forks: false } => $"{change.Field}: {(text is "" ? Absent : text)}",
+        { Request: { } name } => $"{name}: {text}",
+        _ => text,
+    };
 
     private static string ListViolations(LifeOutcome? side) =>
         string.Join("; ", side?[LifeOutcome.Violations].DefaultIfEmpty("none") ?? ["none"]);

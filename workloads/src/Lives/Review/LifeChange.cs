@@ -24,6 +24,9 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
     /// <summary>The candidate's words or violation; empty for a fact that is lost.</summary>
     public string Now { get; init; } = "";
 
+    /// <summary>The query or read whose error is reworded; null for other changes.</summary>
+    public string? Request { get; init; }
+
     /// <summary>Checks whether an outcome of either build has the candidate's side of this change.</summary>
     public Predicate<LifeOutcome> IsIn { get; init; } = _ => false;
 

@@ -238,7 +238,11 @@ internal sealed partial class StepComparison
     {
         var field = read.Subject == Read ? LifeOutcome.Reads : LifeOutcome.Queries;
         if (old is not null && now is not null)
-            return Reword(field, old, now, one => ListRefusedReads(one).GetValueOrDefault(read) == now);
+        {
+            var words = Reword(field, old, now, one => ListRefusedReads(one).GetValueOrDefault(read) == now);
+            return words is null ? null : words with { Request = read.Name };
+        }
+
         var direction = Directions.Decide(
             old is null ? Ending.Accepts : Ending.Refuses, now is null ? Ending.Accepts : Ending.Refuses);
         var (row, key) = (read.Name.Split(OfRow).ElementAtOrDefault(1), $"{direction} {read.Name}");

@@ -19,7 +19,7 @@ internal static class EverydayHelp
             ["explain"] = [],
             ["shrink"] = ["--budget", "--cause", "--save-scenario"],
             ["known-issue"] = ["--add-to", "--as-bug", "--fixed"],
-            ["approve"] = ["--looser", "--approved-changes"],
+            ["approve"] = ["--looser", "--rejected", "--approved-changes"],
             ["judge"] = ["--known-issues", "--accept-known", "--drop-known", "--verbose"],
         };
 }

@@ -58,7 +58,7 @@ internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinD
             Section("Before:", [before]),
             Section("Now:", [now]),
             Section("From the logs:", first.Direction == Direction.Changed ? [] : ListLogs(seen)),
-            Section("This also approves:", Limit([.. ListCases(first)], MaxCases)),
+            Section("All cases that this approves:", Limit([.. ListCases(first)], MaxCases)),
             Section("The same refusal also takes the place of others:", others),
             Section("Does it weaken a guard?", [ApprovalWords.Assess(Lines, seen)]),
             [ReasonTitle, .. Reason.DefaultIfEmpty(NoReason).Select(text => $"  {text}")],

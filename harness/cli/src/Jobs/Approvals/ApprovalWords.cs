@@ -1,5 +1,7 @@
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Approvals;
 
@@ -11,7 +13,7 @@ internal static class ApprovalWords
     /// <summary>What each field of a life's outcome is about.</summary>
     private static readonly Dictionary<string, string> Fields = new(StringComparer.Ordinal)
     {
-        [LifeOutcome.Keys] = "the key file (sidecar)",
+        [LifeOutcome.Keys] = "the sidecar",
         [LifeOutcome.Registry] = "the writer registry",
         [LifeOutcome.Rows] = "the stored rows",
         [LifeOutcome.Entries] = "the Raft log",
@@ -50,7 +52,7 @@ internal static class ApprovalWords
                 $"A change in {field}{(line.Subject is "" ? "" : $", after {subject}")}.",
             _ => $"The outcome of {subject} changes{where}.",
         };
-        return IsRejected(line) ? $"{NameJudge(line, seen)}: {summary}" : summary;
+        return line.IsRejected ? $"{NameJudge(line, seen)}: {summary}" : summary;
     }
 
     /// <summary>Says what each build does in the example. Without a comparison, only the line can tell.</summary>
@@ -60,10 +62,11 @@ internal static class ApprovalWords
         {
             Direction.Looser => ("refused", "accepted"),
             Direction.Stricter => ("accepted", "refused"),
-            Direction.Halts => ("not halted", "halted"),
             Direction.Reworded => ("refused", "refused"),
             _ => ("", ""),
         };
+        if (seen is { IsOfLife: true })
+            return (Quote(before, Complete(seen.Baseline)), Quote(now, Complete(seen.Candidate)));
         if (seen is not null)
             return (Quote(before, seen.Baseline), Quote(now, seen.Candidate));
         return line.Direction switch
@@ -71,6 +74,7 @@ internal static class ApprovalWords
             Direction.Reworded when line.Items[0].Split(" -> ", 2) is [var old, var words] =>
                 ($"refused, with the words {old}", $"refused, with the words {words}"),
             Direction.Changed => ("not recorded", Explain(line, line.Items[0])),
+            Direction.Halts => ("the node goes on", "the node exits or stalls"),
             _ => (before, now),
         };
     }
@@ -85,11 +89,12 @@ internal static class ApprovalWords
             Direction.Halts => "No, but the node stops serving where it did not.",
             Direction.Reworded =>
                 "No, unless the new words come from another check: then the old check may be gone.",
-            _ when lines[0].Protocol is not null || FindField(lines[0].Items[0]) is not null =>
-                "No. The node accepts and refuses the same requests.",
-            _ => "Perhaps: the step takes another course, so compare Before and Now.",
+            _ when lines[0].Protocol is not null => "No. The node accepts and refuses the same requests.",
+            _ when FindField(lines[0].Items[0]) is not null =>
+                "No, if Now is as safe as Before. The node accepts and refuses the same requests.",
+            _ => "Probably not: nothing that the node refused is now accepted. But compare Before and Now.",
         };
-        return IsRejected(lines[0])
+        return lines[0].IsRejected
             ? $"{answer} But the new reply is wrong: {seen?.Wrong ?? "the model rejects it."}"
             : answer;
     }
@@ -101,18 +106,18 @@ internal static class ApprovalWords
             return item.Replace(" -> ", " becomes ", StringComparison.Ordinal);
         if (FindField(item) is { } field)
             return $"in {field}: {item.Split(' ', 2)[1]}";
-        return string.Join("; ", item.Split(", ").Select(part => part.StartsWith(Phase, StringComparison.Ordinal)
-            ? string.Join(", ", part[Phase.Length..].Select(Phases.GetValueOrDefault).OfType<string>())
-            : $"after the step \"{DescribeStep(part)}\""));
+        var isPhase = item.Split(", ").ToLookup(part => part.StartsWith(Phase, StringComparison.Ordinal));
+        var phases = isPhase[true].SelectMany(part => part[Phase.Length..]).Select(Phases.GetValueOrDefault);
+        var steps = string.Join(" and ", isPhase[false].Select(part => $"\"{DescribeStep(part)}\""));
+        return string.Join(", ", phases.Append(steps is "" ? null : $"after {steps}").OfType<string>());
     }
-
-    private static bool IsRejected(ApprovalLine line) =>
-        line.Subject.EndsWith(TwinDifference.Rejected, StringComparison.Ordinal);
 
     private static string NameJudge(ApprovalLine line, TwinDifference? seen) => line.Subject.Split(' ')[0] switch
     {
         _ when seen?.Wrong?.StartsWith("redis-server", StringComparison.Ordinal) == true => "WRONG by redis-server",
         _ when seen?.Wrong == TwinDifference.OtherValues => "WRONG by the stored values",
+        _ when seen?.Wrong?.Contains(" model ", StringComparison.Ordinal) == false => "WRONG",
+        RequestTable.Admin => "WRONG",
         "redis" => "WRONG by the Redis model",
         "dynamodb" => "WRONG by the DynamoDB model",
         var protocol => $"WRONG by the {protocol.ToUpperInvariant()} model",
@@ -122,7 +127,8 @@ internal static class ApprovalWords
     {
         "start" => "the node's start",
         "read" => "a read",
-        var subject when line.Protocol is null => $"\"{subject}\"",
+        var subject when line.Protocol is null =>
+            $"\"{LifeSteps.All.FirstOrDefault(step => step.Name == subject)?.Meaning ?? subject}\"",
         var subject => $"the request {subject.Replace(TwinDifference.Rejected, "", StringComparison.Ordinal)}",
     };
 
@@ -131,6 +137,11 @@ internal static class ApprovalWords
         item.Split(' ') is ([_, "gains" or "loses", _, ..] or [_, _, "higher" or "lower"]) and [var field, ..]
             ? Fields.GetValueOrDefault(field)
             : null;
+
+    /// <summary>Marks where an error was shortened, and spells out the replies to two calls at once.</summary>
+    private static string Complete(string text) => (ErrorSignature.MayBeCut(text) ? $"{text} …" : text)
+        .Replace("; the call: ", "; the reply to the first call: ", StringComparison.Ordinal)
+        .Replace("; the second: ", "; the reply to the second call: ", StringComparison.Ordinal);
 
     private static string Quote(string outcome, string text) => text.Split(": ", 2) switch
     {
