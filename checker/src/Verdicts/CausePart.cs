@@ -7,7 +7,8 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Signature">The signature of the findings themselves, before they were grouped.</param>
 /// <param name="Checker">Their checker; empty for halts that only a node's log shows.</param>
 /// <param name="Findings">How many are listed.</param>
-internal sealed record CausePart([property: JsonPropertyName("shows")] string Signature, string Checker, int Findings)
+internal sealed record CausePart(
+    [property: JsonPropertyName("shows"), JsonRequired] string Signature, string Checker, int Findings)
 {
     /// <summary>The number of violations, including unlisted ones. Null in old verdicts.</summary>
     public int? Violations { get; init; }

@@ -1,10 +1,15 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 internal static class JsonFields
 {
+    private static readonly JsonSerializerOptions Strict =
+        new(JsonSerializerOptions.Web) { RespectNullableAnnotations = true };
+
     /// <exception cref="FormatException">It is null.</exception>
     public static string Text(JsonElement element, string name) =>
         element.GetProperty(name).GetString() ?? throw new FormatException($"\"{name}\" is null");
@@ -17,7 +22,9 @@ internal static class JsonFields
 
     /// <summary>Reads a list of records. A missing list is empty.</summary>
     public static ImmutableArray<T> Records<T>(JsonElement element, string name) =>
-        element.TryGetProperty(name, out var list) ? list.Deserialize<ImmutableArray<T>>(JsonSerializerOptions.Web) : [];
+        element.TryGetProperty(name, out var list)
+            ? StoredJson.Parse<ImmutableArray<T>>(JsonMarshal.GetRawUtf8Value(list), Strict)
+            : [];
 
     public static void WriteRecordsIfAny<T>(Utf8JsonWriter json, string name, ImmutableArray<T> records)
     {

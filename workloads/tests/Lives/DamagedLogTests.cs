@@ -20,13 +20,11 @@ internal sealed class DamagedLogTests
 
         foreach (var at in Enumerable.Range(0, lines.Length))
         {
-            foreach (var path in ListParts(JsonNode.Parse(lines[at])).Select(part => part.GetPath()))
+            foreach (var path in JsonDamage.ListPaths(JsonNode.Parse(lines[at])))
             {
-                var line = JsonNode.Parse(lines[at])!;
-                Damage(ListParts(line).First(part => part.GetPath() == path), json);
                 try
                 {
-                    string[] damaged = [.. lines[..at], line.ToJsonString(), .. lines[(at + 1)..]];
+                    string[] damaged = [.. lines[..at], JsonDamage.Apply(lines[at], path, json), .. lines[(at + 1)..]];
                     _ = LifeLog.Judge(RecordedChanges.Write(folder.Path, damaged)).ListDetails().ToList();
                 }
                 catch (Exception error)
@@ -39,22 +37,5 @@ internal sealed class DamagedLogTests
 
         Assert.That(refused, Is.Positive);
         Assert.That(failures, Is.Empty, string.Join('\n', failures));
-    }
-
-    /// <summary>Lists every member, and the first item of every list.</summary>
-    private static IEnumerable<JsonNode> ListParts(JsonNode? node) => (node switch
-    {
-        JsonObject members => members.Select(member => member.Value),
-        JsonArray items => items.Take(1),
-        _ => [],
-    }).OfType<JsonNode>().SelectMany(part => ListParts(part).Prepend(part));
-
-    /// <param name="json">The replacement; null to remove the part.</param>
-    private static void Damage(JsonNode part, string? json)
-    {
-        if (json is null && part.Parent is JsonObject owner)
-            owner.Remove(part.GetPropertyName());
-        else
-            part.ReplaceWith(JsonNode.Parse(json ?? "{}"));
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -30,7 +31,7 @@ internal static class FixedBugs
         try
         {
             return File.Exists(path)
-                ? JsonSerializer.Deserialize<ImmutableArray<FixedBug>>(File.ReadAllText(path), Json)
+                ? StoredJson.Parse<ImmutableArray<FixedBug>>(File.ReadAllBytes(path), Json)
                 : [];
         }
         catch (JsonException failure)

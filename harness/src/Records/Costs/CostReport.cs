@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Costs;
@@ -90,7 +92,7 @@ internal sealed record CostReport(string Baseline, string Candidate, DateTimeOff
         } + string.Join(", ", deciding);
     }
 
-    internal static CostReport? Parse(string json) => JsonSerializer.Deserialize<CostReport>(json, Json);
+    internal static CostReport? Parse(string json) => StoredJson.Parse<CostReport>(Encoding.UTF8.GetBytes(json), Json);
 
     internal string ToJson() => JsonSerializer.Serialize(this, Json);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Points;
@@ -39,7 +40,7 @@ internal sealed record PointReport
 
     /// <exception cref="JsonException">The file is damaged.</exception>
     public static PointReport? Read(string folder) => Path.Combine(folder, FileName) is var path && File.Exists(path)
-        ? JsonSerializer.Deserialize<PointReport>(File.ReadAllBytes(path), Options)
+        ? StoredJson.Parse<PointReport>(File.ReadAllBytes(path), Options)
         : null;
 
     /// <summary>Merges the reports of shards or nightly campaigns. Returns null if there are none.</summary>

@@ -17,7 +17,7 @@ internal sealed record TwinDifference(
     /// <summary>Ends the subject of a reply that a model rejects, or that lacks a stored value.</summary>
     public const string Rejected = " (rejected)";
 
-    /// <summary>The objection to a reply that no model rejects, but that lacks a value which the base returns.</summary>
+    /// <summary>The objection to a reply that no model rejects, but that lacks one of the base's values.</summary>
     public const string OtherValues = "it does not return the stored values";
 
     private readonly string? _approval;

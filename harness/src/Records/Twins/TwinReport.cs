@@ -54,9 +54,11 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public ImmutableArray<TwinProtocol> Protocols { get; init; } = [];
 
+    [JsonRequired]
     public ImmutableArray<TwinDifference> Differences { get; init; } = [];
 
     /// <summary>The reasons why the comparison is inconclusive.</summary>
+    [JsonRequired]
     public ImmutableArray<string> Doubts { get; init; } = [];
 
     public ImmutableArray<string> NotCompared { get; init; } = [];

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -58,10 +59,11 @@ internal static class ShardFile
     internal static StoredShard Read(CampaignFolder folder, ImmutableArray<Fault> faults)
     {
         var path = PathIn(folder);
-        using var document = JsonDocument.Parse(File.ReadAllText(path));
+        var bytes = File.ReadAllBytes(path);
+        using var document = JsonDocument.Parse(bytes);
         if (document.RootElement.GetProperty("version").GetInt32() > CurrentVersion)
             throw new JsonException("a newer suite wrote it.");
-        var content = document.Deserialize<Content>(Options)!;
+        var content = StoredJson.Parse<Content>(bytes, Options);
         var campaign = new Campaign(content.Name, content.Complete, [.. content.Runs.Where(run => run.Skipped is null).Select(Restore)])
         {
             Skipped = [.. content.Runs.Where(run => run.Skipped is not null).Select(run => new SkippedRun(Restore(run), run.Skipped!))],

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -32,8 +33,8 @@ internal static class SubjectFile
         try
         {
             return File.Exists(PathIn(folder))
-                && JsonSerializer.Deserialize<Content>(File.ReadAllText(PathIn(folder)), Options) is { } content
-                ? new Provenance([.. content.Subjects.OfType<RunSubject>()], content.Started)
+                && StoredJson.Parse<Content>(File.ReadAllBytes(PathIn(folder)), Options) is { } content
+                ? new Provenance(content.Subjects, content.Started)
                 : Reconstruct(folder);
         }
         catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
