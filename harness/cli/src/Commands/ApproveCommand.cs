@@ -118,6 +118,7 @@ internal sealed class ApproveCommand
     {
         var place = _file.Find(parsed) ?? throw new BadInputException(
             $"no folder of approved changes is named: add {_file.Name} FOLDER, or run this beside a jepsen.json.");
+        var earlier = place.Read().Lines.Select(line => line.Key).ToHashSet(StringComparer.Ordinal);
         var (source, bugs) = (FindSource(parsed), _known.ReadForLives(parsed));
         using var scratch = TemporaryFolder.Create("artifact");
         var folders = await StoredComparison.FindAsync(source, scratch, stop);
@@ -125,6 +126,9 @@ internal sealed class ApproveCommand
         var approved = place.Read();
         var reports = folders.Select(folder => StoredComparison.Read(folder, bugs, approved).Decide());
         var report = Choose([.. reports.Where(one => one.Baseline != TwinReport.Clear)], source);
+
+        // What another command has approved meanwhile is newer than this result.
+        report = report with { ExpiredExamples = [.. report.ExpiredExamples.Where(earlier.Contains)] };
         if (report.FindBroken() is { } broken)
         {
             Print(parsed, $"Nothing was written, because this cannot be approved: {broken.Cause}. "
