@@ -37,6 +37,9 @@ internal sealed partial class LifeEvidence
 
     public void AddFailure(string subject, string error) => _failures.Add($"{subject}: {error}");
 
+    /// <summary>Checks for a failed request. After an exit, an outcome keeps the step's reply only here.</summary>
+    public bool HasFailure(string subject, string error) => Lines.Contains($"{subject}: {error}");
+
     /// <summary>Describes what a step has waited for in vain, unless that fact already has a description.</summary>
     public void AddTimeout(string fact, string description) => _timeouts.TryAdd(fact, $"timed out: {description}");
 

@@ -9,6 +9,9 @@ internal readonly record struct Circumstances
     /// <summary>Whether there is damage or a wrong argument, so that the base's refusal or halt is a guard.</summary>
     public bool HasBadInput { get; init; }
 
+    /// <summary>Whether the candidate refused the call as the base does, before a damaged file halted it.</summary>
+    public bool IsStillRefused { get; init; }
+
     /// <summary>Whether only the base loses or exposes data, or exits undamaged.</summary>
     public bool HarmsBase { get; init; }
 

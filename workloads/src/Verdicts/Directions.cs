@@ -14,7 +14,8 @@ internal static class Directions
         _ when old == now => now == Accepts ? Direction.Changed : Direction.Reworded,
 
         // A guard is gone if the input that it refused now gets far enough to halt or stall a node.
-        (Refuses, Exits or Stalls) or (Exits, Stalls) when step.HasBadInput => Direction.Looser,
+        (Refuses, Exits or Stalls) or (Exits, Stalls) when step is { HasBadInput: true, IsStillRefused: false } =>
+            Direction.Looser,
 
         // Only a start may be refused by an exit, and even that must not be a crash or end the other node.
         (_, Crashes or Stalls) => Direction.Halts,

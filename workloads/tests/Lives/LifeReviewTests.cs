@@ -284,6 +284,20 @@ internal sealed class LifeReviewTests
         Assert.That(report.ListApprovals().Select(line => line.Direction), Is.EqualTo([Direction.Looser]));
     }
 
+    [TestCase(true, ExpectedResult = Direction.Halts)]
+    [TestCase(false, ExpectedResult = Direction.Looser)]
+    public async Task<Direction> A_halt_at_a_damaged_file_is_no_lost_guard_if_the_call_is_still_refused(bool isRefused)
+    {
+        const string Call = $"{Stopped}, start, sidecar torn, call enable-storage";
+        var old = When(life => $"{life}" == Call, LifeOutcome.Answer, "FailedPrecondition: parse sidecar");
+        var halts = When(life => $"{life}" == Call, LifeOutcome.Status, "exits: parse sidecar");
+
+        var report = await RunAsync(
+            old, (life, earlier, now) => halts(life, earlier, isRefused ? old(life, earlier, now) : now), "", Call);
+
+        return report.ListApprovals().Single().Direction;
+    }
+
     private static string Approve(TwinReport report) =>
         new ApprovedChanges("file", "").Update(report, addsLooser: true);
 

@@ -117,6 +117,8 @@ internal sealed partial class StepComparison
         {
             IsStart = Life.Step.IsStart,
             HasBadInput = Life.IsDamaged,
+            IsStillRefused = Life.ListFaults().Exists(fault => fault.Step.Edit is not null) && _old.IsRefused
+                && _old[LifeOutcome.Answer].All(answer => _now.Evidence.HasFailure(Life.Step.Name, answer)),
             HarmsBase = _spared.Exists(kind => kind != LifeViolations.NotServing),
             StallsBase = _spared.Contains(LifeViolations.NotServing),
 
