@@ -20,6 +20,8 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     private readonly HashSet<Route> _unusable = [];
     private readonly OverlapCheck _overlaps = new(pair, ledger);
 
+    public RefusalCheck Refusals { get; } = new(pair, judge);
+
     /// <summary>The operations to skip, mapped to the known issues that require it.</summary>
     public required ILookup<string, string> Avoided { get; init; }
 
@@ -97,6 +99,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         Count(trial);
         if (trial.IsEqual)
             pair.Stored?.Add(StoredAnswers.Identify(trial.Sequence), trial.Baseline);
+        string? fork = null;
         foreach (var at in trial.Findings)
         {
             var end = 0;
@@ -105,18 +108,23 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
             var suspect = new Suspect(trial with { Sequence = trial.Sequence.Take(end) }, at);
 
             // Later differences are meaningless once only one build has executed a request.
-            if (await suspects.ExamineAsync(suspect, stop) == ReplayResult.NotRepeated
-                || suspect.Forks || suspect.Actual.IsLost)
+            var result = await suspects.ExamineAsync(suspect, stop);
+            if (result == ReplayResult.Repeated && suspect.Forks && !suspect.Actual.IsLost && !suspects.HasUnexcusable)
+                fork = trial.Sequence.Requests[at].Name;
+            if (result == ReplayResult.NotRepeated || suspect.Forks || suspect.Actual.IsLost)
                 break;
         }
+
+        if (fork is not null)
+            await Refusals.CheckAsync(trial, stop);
 
         if (trial.SetupFailure is null)
             RecordLoss(trial);
         else
             GiveUpRoute(trial);
 
-        // A write that is known to differ would hide the other causes in its sequence.
-        var rest = sequence.Without(suspects.IsWriter);
+        // A fork, or a write that is known to differ, would hide the other causes in its sequence.
+        var rest = sequence.Without(request => request.Name == fork || suspects.IsWriter(request));
         if (rest.Requests.Length < sequence.Requests.Length && Enumerable.Range(0, trial.Comparable).Any(trial.Differs))
             await CompareAsync(rest, stop);
         return trial;

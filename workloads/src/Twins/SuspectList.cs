@@ -39,6 +39,9 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     public IEnumerable<string> Causes =>
         _reported.Where(one => judge.Fails(judge.Describe(one, again: null))).Select(one => one.Cause);
 
+    /// <summary>Whether a difference was found that no approval can allow.</summary>
+    public bool HasUnexcusable { get; private set; }
+
     public bool IsWriter(Request request) => _firstExamples.Exists(one => one.Writer == request.Operation);
 
     public bool EndsCandidate(Request request) =>
@@ -201,6 +204,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         if (!judge.Fails(judge.Describe(suspect, again: null)))
             return;
         _failures++;
+        HasUnexcusable |= !ExitTable.MayBeExcused(suspect.Severity);
         if (_hasAnnounced || judge.Proven is not { } announce)
             return;
         var isLost = suspect.Actual.IsLost;

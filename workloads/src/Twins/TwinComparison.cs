@@ -149,7 +149,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
-            Differences = report.Differences.AddRange(races.Differences),
+            Differences = [.. report.Differences, .. races.Differences, .. _comparer.Refusals.Differences],
             Doubts = [.. report.Doubts, .. unconfirmed.Union(_doubts, StringComparer.Ordinal), .. _ledger.ListDoubts()],
             HasUnconfirmed = unconfirmed.Count > 0,
             ErrorShares = [.. _errors.List()],

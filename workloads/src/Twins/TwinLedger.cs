@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -35,7 +36,7 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     {
         var varies = result == ReplayResult.BaselineVaries;
         _oddReplies += varies ? -2 : 1;
-        if (varies)
+        if (varies && !CannotDecrypt(suspect.Actual))
             Omit($"{NameReply(suspect)} that varies even on the baseline");
         else
             RecordUnrepeated(suspect);
@@ -44,13 +45,13 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     public void RecordUnrepeated(Suspect suspect)
     {
         Omit($"{NameReply(suspect)} that differed, but not in enough replays");
-        if (suspect.Actual is { IsServerError: true, MayBeFromLoad: false } error)
-            _unrepeatedErrors.TryAdd(error.Text, suspect);
+        if (suspect.Actual is { IsServerError: true, MayBeFromLoad: false } || CannotDecrypt(suspect.Actual))
+            _unrepeatedErrors.TryAdd(suspect.Actual.Text, suspect);
     }
 
     /// <summary>Records the baseline's server errors, which are then tolerated from the candidate.</summary>
-    public void RecordServerErrors(List<Reply> baseline) =>
-        _baselineErrors.UnionWith(baseline.Where(reply => reply.IsServerError).Select(reply => reply.Text));
+    public void RecordServerErrors(List<Reply> baseline) => _baselineErrors.UnionWith(
+        baseline.Where(reply => reply.IsServerError || CannotDecrypt(reply)).Select(reply => reply.Text));
 
     /// <summary>
     /// Checks whether the base has carried out any request of a difference's operation. A bare HTTP row names none.
@@ -123,6 +124,9 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
                 yield return $"{string.Join(", ", broken)} never succeeded, and got server errors on both sides";
         }
     }
+
+    /// <summary>Redis has no status by which such an error would count as the server's.</summary>
+    private static bool CannotDecrypt(Reply reply) => reply.IsError && DecryptionFailures.IsCorruption(reply.Text);
 
     private static string NameReply(Suspect suspect) =>
         $"{suspect.Sequence.Table.Protocol}: a reply to {suspect.Actual.Sent.Name}";

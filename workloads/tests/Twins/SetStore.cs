@@ -17,6 +17,9 @@ internal sealed class SetStore : ITwin
 
     public string? CrashesOn { get; init; }
 
+    /// <summary>The operation that empties the set, whatever it answers.</summary>
+    public string? ClearsOn { get; init; }
+
     public NodeError? Exit { get; init; }
 
     public Func<string, string?> Error { get; init; } = _ => null;
@@ -43,6 +46,8 @@ internal sealed class SetStore : ITwin
             Received.Add(request);
             if (request.Operation == CrashesOn || Received.Count == CrashesAt)
                 return Task.FromResult<List<Reply>>([.. replies, Reply.CreateLost(request, "lost") with { Exit = Exit }]);
+            if (request.Operation == ClearsOn)
+                members.Clear();
             var member = RedisWords.List(request)[^1];
             var count = RedisWords.List(request).Count > 3 ? RepeatCounts : 1L;
             JsonNode reply = request.Operation switch

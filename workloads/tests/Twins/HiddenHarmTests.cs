@@ -1,0 +1,91 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Elastickv.Jepsen.Workloads.Tests.Twins;
+
+/// <summary>Harm in the answers does not pass behind an excused change, or because it is rare.</summary>
+[TestFixture]
+internal sealed class HiddenHarmTests
+{
+    /// <summary>No model knows <c>TUNE</c>.</summary>
+    private const string Table = """
+        protocol redis
+        section sets
+        first SADD ${ns} needle
+        first PING
+        first TUNE ${ns}
+        first SISMEMBER ${ns} needle
+        last SMEMBERS ${ns}
+        section read
+        first SADD ${ns} needle
+        last SMEMBERS ${ns}
+        """;
+
+    [TestCase(null, ExpectedResult = Verdict.Valid)]
+    [TestCase("TUNE", ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> An_approved_refusal_must_have_no_effect(string? clearsOn)
+    {
+        var report = await CompareAsync(new(), new() { Error = Refuse("ERR too loud"), ClearsOn = clearsOn });
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(
+            report.FindBroken()?.Cause,
+            Is.EqualTo(clearsOn is null ? null : "redis: TUNE is refused, but changes the contents"));
+        Assert.That(report.FindBroken()?.Requests ?? [], Has.None.Contain("PING"));
+        return Approve(report).Verdict;
+    }
+
+    [Test]
+    public async Task A_write_that_is_now_refused_is_not_missed()
+    {
+        var report = await CompareAsync(new() { ClearsOn = "TUNE" }, new() { Error = Refuse("ERR too loud") });
+
+        Assert.That((report.Verdict, Approve(report).Verdict), Is.EqualTo((Verdict.Invalid, Verdict.Valid)));
+    }
+
+    [Test]
+    public async Task The_requests_after_a_new_or_refused_one_are_still_compared([Values] bool isNew)
+    {
+        var old = new SetStore { Error = Refuse(isNew ? "ERR unknown command" : null) };
+        var candidate = new SetStore
+        {
+            Error = Refuse(isNew ? null : "ERR too loud"),
+            Answer = row => row.Operation == "SISMEMBER" ? 0L : null,
+        };
+
+        var report = Approve(await CompareAsync(old, candidate));
+
+        Assert.That(report.Differences.Where(report.Fails).Select(one => one.Operation), Is.EqualTo(["SISMEMBER"]));
+    }
+
+    [TestCase("ERR encrypted value failed integrity check", ExpectedResult = Verdict.Unknown)]
+    [TestCase("ERR not the leader", ExpectedResult = Verdict.Valid)]
+    public async Task<Verdict> A_value_that_once_fails_its_integrity_check_leaves_a_doubt(string error)
+    {
+        var reads = 0;
+        var candidate = new SetStore
+        {
+            Answer = row => row.Operation == "SISMEMBER" && reads++ == 0 ? new JsonObject { ["error"] = error } : null,
+        };
+
+        return (await CompareAsync(new(), candidate)).Verdict;
+    }
+
+    private static Func<string, string?> Refuse(string? error) => name => name == "TUNE" ? error : null;
+
+    private static TwinReport Approve(TwinReport report) =>
+        new ApprovedChanges("file", new ApprovedChanges("file", "").Update(report, addsLooser: false)).ApplyTo(report);
+
+    private static Task<TwinReport> CompareAsync(SetStore baseline, SetStore candidate)
+    {
+        var (reader, time) = (new TableReader(), new FakeTimeProvider());
+        reader.Add("table", Table);
+        var pair = new TwinPair(baseline, candidate, time);
+        var comparison = new TwinComparison(pair, reader.Tables, time) { EndsWhenSent = true };
+        return comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, default);
+    }
+}
