@@ -75,6 +75,9 @@ internal abstract record ClusterStep
     /// <summary>Writes more rows than one batch of a rewrite holds.</summary>
     public sealed record Fill : ClusterStep;
 
+    /// <summary>Writes the <see cref="RowKinds"/>.</summary>
+    public sealed record FillAll : ClusterStep;
+
     /// <summary>Sends the last accepted bootstrap or rotation again.</summary>
     public sealed record Repeat : ClusterStep;
 
@@ -98,6 +101,9 @@ internal abstract record ClusterStep
 
     /// <summary>Intrudes on a window by killing the leader and starting it again.</summary>
     public sealed record KillLeader : ClusterStep;
+
+    /// <summary>The same, but the window stays open until it has been elected again and asked for its keys.</summary>
+    public sealed record Reelect : ClusterStep;
 
     /// <summary>Intrudes on a window with all the requests that cannot disturb each other.</summary>
     public sealed record Clients : ClusterStep;

@@ -20,6 +20,9 @@ internal sealed record DiskEdit(Func<LifeState, Life, LifeState> Apply)
     /// <summary>A violation that the edit itself causes, and for which no node is blamed.</summary>
     public string? Causes { get; init; }
 
+    /// <summary>Whether it only adds rows to the store.</summary>
+    public bool PlantsRows { get; init; }
+
     public bool Touches(DiskFile file) => Path is not null
         ? file.Path == Path || file.Path.StartsWith($"{Path}/", StringComparison.Ordinal)
         : Ending is not null ? $"{file.Path}/".Contains($"{Ending}/", StringComparison.Ordinal)

@@ -14,6 +14,13 @@ internal static class FeatureStep
     /// <summary>Takes a step, and finishes the rewrite, so that the disk is at rest when it is read.</summary>
     public sealed record ResumeRewrite(ClusterStep Inner) : ClusterStep.Hindered(Inner);
 
+    /// <summary>Begins a rewrite, takes a step or kills the node between two batches, and finishes it.</summary>
+    /// <param name="Meanwhile">Null for the kill.</param>
+    public sealed record InterruptRewrite(ClusterStep? Meanwhile) : ClusterStep;
+
+    /// <summary>Gives one key a new value, so that only its older versions have the older data key.</summary>
+    public sealed record Overwrite : ClusterStep;
+
     /// <summary>Writes until the node refuses.</summary>
     public sealed record Spend : ClusterStep
     {

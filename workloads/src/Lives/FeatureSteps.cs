@@ -26,6 +26,20 @@ internal static class FeatureSteps
             "rotate-storage rewriting",
             "rotate the storage key, and finish the rewrite",
             new FeatureStep.ResumeRewrite(new KeyCall(KeyVerb.RotateStorage))),
+        Interrupt("kill", "kill and restart the node", null) with { TriggerName = "rewrite, restart" },
+        Interrupt("snapshot", "take a snapshot", new Snapshot()),
+        Interrupt("rotate-storage", "rotate the storage key", new KeyCall(KeyVerb.RotateStorage)),
+        Interrupt("rewrap", "rewrap the keys", new KeyCall(KeyVerb.Rewrap)),
+        Create("overwrite", "give one key a new value", new FeatureStep.Overwrite()),
+        Create(
+            "old store unflushed",
+            "restart as if a power loss had left the store of step",
+            Usual with { Edit = FileEdits.Replace(["store"]) }) with
+        {
+            IsFault = true,
+            IsHarmless = true,
+            TriggerName = "old store",
+        },
         Create("restart old-kek", "restart the follower with only the old KEK", Start(new() { Keks = KekFiles.First }))
             with { NeedsPair = true },
         Create("restart same-kek", "give the follower its old KEK as the next", Start(new() { Keks = KekFiles.Twice }))
@@ -75,6 +89,14 @@ internal static class FeatureSteps
         },
         Create($"{KeyCall.Spell(verb)} again", $"retire key {first} again", new KeyCall(verb) { Key = first }),
     ];
+
+    private static LifeStep Interrupt(string name, string meaning, ClusterStep? meanwhile) => Create(
+        $"rewrite across {name}",
+        $"begin a rewrite; between two batches, {meaning}; finish it",
+        new FeatureStep.InterruptRewrite(meanwhile)) with
+    {
+        TriggerName = $"rewrite, {name}",
+    };
 
     private static Restart Start(StartChange change) => new(change);
 

@@ -48,6 +48,7 @@ internal static class GuardSteps
             Create(name, "kill and restart the follower", new RestartFollower()) with { NeedsPair = true },
         ["hold", ..] and var words => WindowSteps.Parse(words),
         ["fill"] => Create(name, "write a hash with 2,000 fields", new Fill()),
+        ["fill", "all"] => Create(name, "write every kind of row in every protocol", new FillAll()),
         ["misname"] => Create(name, "replace the follower by a node n3 that is added as n2", new Join("n3", true), true)
             with
         { NeedsPair = true },
@@ -115,6 +116,7 @@ internal static class GuardSteps
             ($"change {node}'s registry row for the {purpose} key: {how}",
                 PlantedData.ParseRegistry(purpose, node, how)),
         ["rows"] => ("plant encrypted rows that were changed without the key", PlantedData.Rows),
+        ["row", var how] => ($"plant one encrypted row that cannot be read: {how}", PlantedData.ParseRow(how)),
         _ => ("", null),
     };
 

@@ -242,7 +242,7 @@ internal sealed class Life
     /// the steps taken since they were saved.
     /// </summary>
     public string FormatForTriggers() => _triggerText ??= Append(Parent?.FormatForTriggers(), From is { } from
-        ? $"{Step.Name} <{string.Join(' ', Parent!.ListPrefixes(from).Select(one => one.Step.Name))}>"
+        ? $"{Step.TriggerName} <{string.Join(' ', Parent!.ListPrefixes(from).Select(one => one.Step.Name))}>"
         : Step.TriggerName);
 
     /// <summary>Returns a numbered line in plain words for each step.</summary>

@@ -14,11 +14,11 @@ internal sealed partial class LifeEvidence
     private readonly List<string> _failures = [], _logs = [];
     private readonly OrderedDictionary<string, string> _timeouts = new(StringComparer.Ordinal);
 
-    /// <summary>The lines to show, without anything that could be a key.</summary>
+    /// <summary>The lines to show. In a node's words, anything that could be a key is hidden.</summary>
     public ImmutableArray<string> Lines =>
     [
         .. _timeouts.Values.Concat(_failures.Distinct(StringComparer.Ordinal).Take(MaxFailures)).Concat(_logs)
-            .Select(line => TwinDifference.Shorten(KeyLike.Replace(line, "(hidden)"))),
+            .Select(line => TwinDifference.Shorten(line)),
     ];
 
     /// <inheritdoc cref="LifeState.ChangedCode"/>
@@ -35,17 +35,23 @@ internal sealed partial class LifeEvidence
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex KeyLike { get; }
 
-    public void AddFailure(string subject, string error) => _failures.Add($"{subject}: {error}");
+    public void AddFailure(string subject, string error) => AddProof(subject, Hide(error));
+
+    /// <summary>Adds the suite's own words, such as the name of a row and its file.</summary>
+    public void AddProof(string subject, string detail) => _failures.Add($"{subject}: {detail}");
 
     /// <summary>Checks for a failed request. After an exit, an outcome keeps the step's reply only here.</summary>
     public bool HasFailure(string subject, string error) => Lines.Contains($"{subject}: {error}");
 
     /// <summary>Describes what a step has waited for in vain, unless that fact already has a description.</summary>
-    public void AddTimeout(string fact, string description) => _timeouts.TryAdd(fact, $"timed out: {description}");
+    public void AddTimeout(string fact, string description) =>
+        _timeouts.TryAdd(fact, $"timed out: {Hide(description)}");
 
     /// <summary>Adds lines that were stored.</summary>
     public void AddLines(IEnumerable<string> lines) => _logs.AddRange(lines);
 
     public void AddLog(string node, IEnumerable<string> lines) =>
-        _logs.AddRange(lines.Select(line => $"log of {node}: {line}"));
+        _logs.AddRange(lines.Select(line => $"log of {node}: {Hide(line)}"));
+
+    private static string Hide(string text) => KeyLike.Replace(text, "(hidden)");
 }

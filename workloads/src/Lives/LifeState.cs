@@ -36,6 +36,9 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
 
     public bool HasEditedRows { get; init; }
 
+    /// <summary>The storage key that was active when a row that cannot be read was planted; null if none was.</summary>
+    public uint? DamagedUnder { get; init; }
+
     /// <summary>What did not happen in the first step that missed its aim; null if none did.</summary>
     public string? Missed { get; init; }
 
@@ -80,15 +83,25 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
     /// <summary>Applies the changes that a start makes to the copies before any node runs.</summary>
     public LifeState Prepare(ClusterStep.Restart start, Life next)
     {
-        var keys = Images.Select(one => DecodedDisk.ReadSidecar(one) is { } sidecar ? KeyState.Of(sidecar) : null);
+        var faults = Life?.ListPrefixes().FindAll(life => life.Step.IsFault) ?? [];
 
-        // Only the index stops a node that has missed a key change, so that node's index is not raised.
-        var raises = start.RaisesIndex && Life?.Fault is null && keys.Distinct().Count() == 1;
-        var state = (raises ? WithSubject(RaiseIndex(Subject)) : this) with { LastSidecar = null };
-        return start.Repairs
-            ? next.Parent!.ListFaults().Aggregate(state with { Assignment = null, KekFiles = [] }, Repair)
-            : start.Edit?.Apply(state, next) ?? state;
+        // A fault that a raised index could hide keeps the index, and so does a node that has missed a key change.
+        var state = (start.RaisesIndex && faults.TrueForAll(SparesSidecar) ? RaiseIfCurrent() : this) with
+        {
+            LastSidecar = null,
+        };
+        if (!start.Repairs)
+            return start.Edit?.Apply(state, next) ?? state;
+        state = next.Parent!.ListFaults().Aggregate(state with { Assignment = null, KekFiles = [] }, Repair);
+        return faults.Exists(SparesSidecar) ? state.RaiseIfCurrent() : state;
+
+        static bool SparesSidecar(Life fault) => fault.Step is { Verb: "spoil" } or { Edit.PlantsRows: true };
     }
+
+    private LifeState RaiseIfCurrent() => Images
+        .Select(one => DecodedDisk.ReadSidecar(one) is { } sidecar ? KeyState.Of(sidecar) : null).Distinct().Count() == 1
+            ? WithSubject(RaiseIndex(Subject))
+            : this;
 
     private static LifeState Repair(LifeState state, Life fault)
     {

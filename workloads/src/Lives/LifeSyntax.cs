@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>Reports mistakes in the steps and expectations of a life that a user wrote.</summary>
 internal static class LifeSyntax
 {
+    /// <summary>The expectation that a step's call is refused and does no harm, and the field that says so.</summary>
+    public const string Refused = "refused", RefusedPattern = """{"valid":true,"refused":true}""";
+
     private const int MaxQuoted = 60;
 
     public static string Quote(string text) => $"'{TextLayout.Clip(text, MaxQuoted)}'";
@@ -39,7 +42,7 @@ internal static class LifeSyntax
     /// <exception cref="FormatException">The expectation names something that no outcome has.</exception>
     public static void CheckExpectation(JsonObject expected, params string[] otherFields)
     {
-        CheckNames(expected, "a field of a step's outcome", ["valid", .. LifeOutcome.Fields, .. otherFields]);
+        CheckNames(expected, "a field of a step's outcome", ["valid", Refused, .. LifeOutcome.Fields, .. otherFields]);
         if (expected.TryGetPropertyValue("valid", out var valid)
             && valid?.GetValueKind() is not (JsonValueKind.True or JsonValueKind.False))
             throw new FormatException("valid is not a boolean: write true or false, without quotes");

@@ -13,19 +13,16 @@ internal static class PlantedData
     private const string Own = "n1", Other = "n2";
 
     /// <summary>The edit <c>rows</c>: encrypted rows that were changed without the key.</summary>
-    public static DiskEdit Rows { get; } = new((state, _) =>
+    public static DiskEdit Rows { get; } = PlantRows(only: null);
+
+    /// <summary>Parses <c>row changed|unknown-key|short|cleared</c>, which plants one of those rows.</summary>
+    public static DiskEdit? ParseRow(string how) => how switch
     {
-        var active = DecodedDisk.ReadSidecar(state.Subject)?.ActiveStorage ?? 0;
-        if (state.Audit.FindKey(active) is null || state.Audit.FindKey(1) is null)
-            return state with { Lacks = "the storage key 1" };
-        var prefix = state.Audit.Written is [var first, ..]
-            ? EditedRows.FindPrefix(state.Audit.Add(state.Images).Disk.Rows.Select(row => row.Key), first.Key)
-            : [];
-        var rows = EditedRows.Create(prefix, active, 1, id => state.Audit.FindKey(id)!);
-        return Store(state, rows) with { HasEditedRows = true };
-    })
-    {
-        Causes = LifeViolations.Undecryptable,
+        "changed" => PlantRows("value+byte 15 1"),
+        "unknown-key" => PlantRows("value+byte 14 9"),
+        "short" => PlantRows("value+cut 42"),
+        "cleared" => PlantRows("value+byte 0 0"),
+        _ => null,
     };
 
     /// <summary>
@@ -74,6 +71,27 @@ internal static class PlantedData
                 [(key, how switch { "missing" => null, "short" => value[..^1], "long" => [.. value, 0], _ => value })]);
         });
     }
+
+    /// <param name="only">One of <see cref="EditedRows.Names"/>; null for all, which every later step reads.</param>
+    private static DiskEdit PlantRows(string? only) => new((state, _) =>
+    {
+        var active = DecodedDisk.ReadSidecar(state.Subject)?.ActiveStorage ?? 0;
+        if (state.Audit.FindKey(active) is null || state.Audit.FindKey(1) is null)
+            return state with { Lacks = "the storage key 1" };
+        var prefix = state.Audit.Written is [var first, ..]
+            ? EditedRows.FindPrefix(state.Audit.Add(state.Images).Disk.Rows.Select(row => row.Key), first.Key)
+            : [];
+        var rows = EditedRows.Create(prefix, active, 1, id => state.Audit.FindKey(id)!);
+        return Store(state, only is null ? rows : [rows[EditedRows.Names.IndexOf(only)]]) with
+        {
+            HasEditedRows = state.HasEditedRows || only is null,
+            DamagedUnder = active,
+        };
+    })
+    {
+        Causes = LifeViolations.Undecryptable,
+        PlantsRows = true,
+    };
 
     private static byte[] CreateProposal(LifeState state, KeyVerb verb, uint? id) => verb switch
     {

@@ -15,7 +15,8 @@ internal static class WindowSteps
             || ParseOperation(new(hold, new Idle(), new Idle()), operation) is not var (window, what)
             || ParseIntruder(words[split..]) is not var (intruder, meanwhile)
             || (window.Operation is RestartFollower restart
-                && !(restart.Rotates ? hold is Hold.Append : hold is Hold.Request or Hold.Reply)))
+                && !(restart.Rotates ? hold is Hold.Append : hold is Hold.Request or Hold.Reply))
+            || (intruder is Reelect && (hold, window.Operation) is not (Hold.Append, KeyCall)))
             return null;
         var meaning = $"{what}; {Describe(hold)}; meanwhile, {meanwhile}; release it";
         return new(string.Join(' ', words), meaning, window with { Intruder = intruder }, _ => null)
@@ -23,6 +24,7 @@ internal static class WindowSteps
             IsFault = true,
             IsHarmless = true,
             NeedsPair = true,
+            TriggerName = string.Join(' ', intruder is Reelect ? [.. words[..^1], "kill"] : words),
         };
     }
 
@@ -50,6 +52,7 @@ internal static class WindowSteps
         [_, "rewrite"] => (new Rewrite(), "rewrite the follower's old values"),
         [_, "transfer"] => (new Lead([]), "hand the leadership to the follower"),
         [_, "kill"] => (new KillLeader(), "kill and restart the leader"),
+        [_, "election"] => (new Reelect(), "kill and restart the leader, and ask it for its keys once it leads again"),
         [_, .. var rest] when GuardSteps.ParseCall(rest) is { } call => (call, GuardSteps.Describe(call, rest)),
         _ => null,
     };

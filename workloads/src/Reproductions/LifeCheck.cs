@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -34,11 +35,18 @@ internal sealed class LifeCheck(IReadOnlyList<KnownIssue> open)
             Doubt ??= $"after step {life.Depth}, {LifeViolations.Describe(other)}";
         if (!fields.Contains(LifeOutcome.Missed) && outcome[LifeOutcome.Missed].FirstOrDefault() is { } missed)
             Doubt ??= $"step {life.Depth}, {life.Step.Name}, missed its aim: {missed}";
-        if ((outcome.IsUnsupported || (outcome.IsRefused && !life.IsDamaged)) && !fields.Contains(LifeOutcome.Answer))
+        var isRefused = outcome.IsRefused && !life.IsDamaged && !fields.Contains(LifeSyntax.Refused);
+        if ((outcome.IsUnsupported || isRefused) && !fields.Contains(LifeOutcome.Answer))
         {
             Doubt ??= $"step {life.Depth}, {life.Step.Name}, was not carried out: " + (outcome.IsUnsupported
-                ? $"the build lacks {outcome.Lacks ?? "the call"}"
+                ? $"the build lacks {outcome.Lacks ?? NameCall(life.Step)}"
                 : outcome[LifeOutcome.Answer].First());
         }
+    }
+
+    private static string NameCall(LifeStep step) =>
+        Feature.All.FirstOrDefault(one => step.Subject.StartsWith(one.Name, StringComparison.Ordinal))?.Call is { } call
+            ? $"{call}, or has another name for it (docs/features.md)"
+            : "the call";
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -193,7 +194,9 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
 
     private string ParsePattern(string text)
     {
-        var pattern = Variables.Resolve(text);
+        var pattern = table.Protocol == RequestTable.Admin && text == LifeSyntax.Refused
+            ? LifeSyntax.RefusedPattern
+            : Variables.Resolve(text);
         if (pattern.Contains("${reply:", StringComparison.Ordinal))
             warn("${reply:…} means nothing in a reply: leave that field out");
         return pattern == "null" || ReplyJson.Parse(Placeholders.Replace(pattern, _ => "1")) is not null

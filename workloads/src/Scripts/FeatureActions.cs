@@ -1,8 +1,11 @@
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Proto;
+using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
 
@@ -12,14 +15,63 @@ internal sealed class FeatureActions(StepContext step)
     /// <summary>A node may keep this many snapshots, and each may need the old key.</summary>
     private const int KeptSnapshots = 3;
 
-    private const uint SlowRate = 100;
+    /// <summary>Rows per second. At the second rate, a filled store takes two seconds.</summary>
+    private const uint SlowRate = 100, InterruptedRate = 1000;
 
     public Task RewriteAsync(ScriptedNode node) => step.WaitAsync(async () =>
+        Accept(node, await step.Scripted.Operations(node).RewriteAsync(rate: 0, step.Timeout, step.Stop))
+            ? null
+            : "the rewrite does not finish");
+
+    /// <summary>
+    /// Finds the middle on the disk, since a call may return only at its end. A rewrite that is over at once has none.
+    /// </summary>
+    /// <param name="meanwhile">Null for a kill.</param>
+    public async Task InterruptRewriteAsync(ClusterStep? meanwhile)
     {
-        var reply = await step.Scripted.Operations(node).RewriteAsync(rate: 0, step.Timeout, step.Stop);
-        step.Outcome.Add(LifeOutcome.Answer, reply.Error is "" ? [] : [ErrorSignature.Of(reply.Error)]);
-        return reply.Finished || reply.Error is not "" ? null : "the rewrite does not finish";
-    });
+        var (node, image) = (step.Subject, step.State.Subject);
+        var before = CountOld(image);
+        var call = step.Scripted.Operations(node).RewriteAsync(InterruptedRate, step.Timeout, step.Stop);
+        var answer = StepContext.AnswerAsync(call);
+        await step.WaitAsync(async () =>
+        {
+            var isOver = answer.IsCompleted && !(call.IsCompletedSuccessfully && await call is { Finished: false, Error: "" });
+            image = await DiskCopies.CopyAsync(node.Node, image, step.Stop);
+            return isOver || CountOld(image) < before ? null : "the rewrite does not begin";
+        });
+        if (meanwhile is null)
+        {
+            // The copy is what a kill at that moment would have left.
+            await node.ResetAsync(step.Stop);
+            await answer;
+            await node.StartAsync(LifeState.RaiseIndex(image), step.State.Flags, precedesLeader: false, step.Stop);
+        }
+        else
+            await new StepInterpreter(step).TakeAsync(meanwhile);
+        await step.SettleAsync(awaitsRegistration: true);
+
+        // Another call could make up for one that has claimed its end too early. A rotation needs another.
+        var claims = meanwhile is not (null or KeyCall { Verb: KeyVerb.RotateStorage });
+        if (!(await answer == LifeOutcome.Accepted && claims && Accept(node, await call)))
+            await RewriteAsync(node);
+
+        int CountOld(DiskImage copy)
+        {
+            var disk = step.State.Audit.Add([copy]).Disk;
+            var active = $"key {disk.Sidecar?.ActiveStorage},";
+            return disk.Rows.Count(row => !row.Seal.StartsWith(active, StringComparison.Ordinal));
+        }
+    }
+
+    public Task OverwriteAsync()
+    {
+        var request = new RawPutRequest
+        {
+            Key = ByteString.CopyFromUtf8("overwritten"),
+            Value = ByteString.CopyFromUtf8($"step {step.Life.Depth}"),
+        };
+        return step.Leader.Ports[0].CallAsync("/RawKV/RawPut", request, RawPutResponse.Parser, step.Timeout, step.Stop);
+    }
 
     /// <summary>Waits for the first rewritten row, unless the build does not count them.</summary>
     public async Task BeginRewriteAsync()
@@ -97,5 +149,15 @@ internal sealed class FeatureActions(StepContext step)
 
         async Task<(uint, uint)?> ReadKeysAsync() =>
             await step.Leader.ReadSidecarAsync(step.Stop) is { } own ? (own.ActiveStorage, own.ActiveRaft) : null;
+    }
+
+    /// <summary>Notes what a reply to a rewrite claims, and returns whether the rewrite is over.</summary>
+    private bool Accept(ScriptedNode node, RewriteValuesResponse reply)
+    {
+        if (reply.Error is not "")
+            step.Outcome.Add(LifeOutcome.Answer, ErrorSignature.Of(reply.Error));
+        else if (reply.Finished)
+            step.Rewritten.Add(node);
+        return reply.Finished || reply.Error is not "";
     }
 }

@@ -143,8 +143,8 @@ internal sealed class KeyCalls(StepContext step)
         return LifeOutcome.Accepted;
     }
 
-    private bool HasNextKek(ScriptedNode node) =>
-        node == step.Subject && step.State.Flags.Keks == KekFiles.Both && step.Cluster.Abilities.ReplacesKek;
+    private bool HasNextKek(ScriptedNode node) => step.Cluster.Abilities.ReplacesKek
+        && (node == step.Subject ? step.State.Flags : new NodeStarts(step).ChooseLeaderFlags()).Keks == KekFiles.Both;
 
     private KeyChangeCall? CreateChange(KeyCall call, WriterRegistryEntry writer)
     {

@@ -29,7 +29,6 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
             await QueryAsync();
             DescribeSidecar();
             DescribeData();
-            CheckKeyOperations();
             if (!step.CanServe)
                 await new LifeClient(step).ReadWithoutQuorumAsync();
             else if (step.Leader == subject && _audit.Written is not [])
@@ -42,6 +41,9 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
             }
         }
 
+        new KeyClaims(step, disk).Check();
+        if (step.CanServe)
+            await new FilledRows(step).CheckAsync();
         if (step.State.HasEditedRows && step.CanServe)
             await new LifeClient(step).ReadEditedRowsAsync();
         _outcome.Add(LifeOutcome.Missed, step.State.Missed is { } missed ? [missed] : []);
@@ -62,7 +64,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         }
 
         var output = string.Join('\n', subject.Exit?.Output ?? []);
-        _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, output, _outcome.Evidence.AddFailure));
+        _outcome.Add(LifeOutcome.Violations, _audit.Check(disk, output, _outcome.Evidence.AddProof));
         await step.TakeLogsAsync();
         var isDamaged = step.Life.IsDamagedUnless(fault => step.State.At(fault.Depth).IsRepelled);
         if (_outcome.Complete(step.Life, isDamaged)[LifeOutcome.Violations].Count > 0 || keepsEvidence)
@@ -207,30 +209,20 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         }
     }
 
-    private void CheckKeyOperations()
-    {
-        if (step.Life.IsDamaged || !step.CanServe || _outcome[LifeOutcome.Stuck].Count > 0)
-            return;
-        var isRewritten = step.Life.Step.Action is ClusterStep.Rewrite && step.Life.EncryptsStorage
-            && _outcome[LifeOutcome.Answer].SetEquals([LifeOutcome.Accepted]);
-        foreach (var finding in _audit.CheckKeyOperations(disk, isRewritten).DistinctBy(one => one.Kind))
-        {
-            _outcome.Add(LifeOutcome.Violations, finding.Kind);
-            _outcome.Evidence.AddFailure(finding.Message, finding.File!);
-        }
-    }
-
     private void DescribeData()
     {
         _outcome.Add(LifeOutcome.Registry, disk.Registry.Where(row => IsSettled(row.KeyId)).Select(row =>
             $"key {row.KeyId}, {DecodedDisk.NameNode(row.Node)}: epoch {row.FirstSeen} to epoch {row.LastSeen}"));
+
+        // Which process of an interrupted rewrite has sealed a row is a race.
+        var hasEpochs = !step.Life.ListPrefixes().Exists(life => life.Step.Action is FeatureStep.InterruptRewrite);
         foreach (var (_, seal, plain) in disk.Rows)
         {
-            var written = FindValue(plain);
+            var (written, shown) = (FindValue(plain), hasEpochs ? seal : seal.Split(',')[0]);
 
             // Writes that overlap a key change add rows on either side of it.
             if (written is not null || !step.Life.HasVoters)
-                _outcome.Add(LifeOutcome.Rows, $"{written?.Key ?? "another row"}: {seal}");
+                _outcome.Add(LifeOutcome.Rows, $"{written?.Key ?? "another row"}: {shown}");
             _outcome.HasDecryptedValue |= written is not null && seal != DecodedDisk.Clear;
         }
 

@@ -1,6 +1,3 @@
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
-using Elastickv.Jepsen.Checker.Formats.Entries;
-using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -61,18 +58,6 @@ internal sealed class SidecarLeases(StepContext step, ScriptedNode node, byte[] 
     public void Dispose() => _held.ForEach(file => file.Dispose());
 
     /// <summary>Checks whether the node's Raft log has gained a key change since the last step.</summary>
-    private async Task<bool> HasLoggedKeyChangeAsync()
-    {
-        var before = FindLast(step.State.Images[step.Nodes.IndexOf(node)]);
-
-        // The node runs, so its store's files come and go while the folder is listed.
-        return before < await Repeat.TryAsync(
-            stop => ((IReadableDisk)node.Node).ReadDiskAsync(FindLast, stop),
-            error => error is IOException, 3, TimeSpan.Zero, TimeProvider.System, step.Stop);
-
-        ulong FindLast(DiskImage image) => step.State.Audit
-            .Add([image with { Files = image.Files.RemoveAll(file => Places.Of(file.Path) != Place.RaftLog) }])
-            .Disk.Entries.Where(entry => EncryptionEntry.IsKeyChange(entry.Value.Plain))
-            .Select(entry => entry.Key).DefaultIfEmpty().Max();
-    }
+    private async Task<bool> HasLoggedKeyChangeAsync() =>
+        await new LoggedKeyChanges(step, node).FindNewAsync() is not null;
 }

@@ -42,6 +42,9 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
     /// <summary>The files from which this step has started the subject; null if it has not.</summary>
     public DiskImage? StartedFrom { get; set; }
 
+    /// <summary>The nodes that have reported in this step that their rewrite has ended without an error.</summary>
+    public HashSet<ScriptedNode> Rewritten { get; } = [];
+
     public ScriptedCluster Scripted => cluster;
 
     public TableSteps Table => table;

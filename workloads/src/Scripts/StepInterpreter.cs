@@ -17,7 +17,7 @@ internal sealed class StepInterpreter(StepContext step)
     /// <summary>The log entries between automatic snapshots, more than a life normally writes.</summary>
     public const int SnapshotCount = 150;
 
-    private const int MaxSnapshotPause = 2000, FilledRows = 2000;
+    private const int MaxSnapshotPause = 2000, FilledFields = 2000;
 
     private readonly NodeStarts _starts = new(step);
     private readonly KeyCalls _calls = new(step);
@@ -45,11 +45,14 @@ internal sealed class StepInterpreter(StepContext step)
         FeatureStep.RewriteLeader => _features.RewriteAsync(step.Leader),
         FeatureStep.BeginRewrite => _features.BeginRewriteAsync(),
         FeatureStep.ResumeRewrite resume => _features.ResumeRewriteAsync(resume.Inner),
+        FeatureStep.InterruptRewrite interrupt => _features.InterruptRewriteAsync(interrupt.Meanwhile),
+        FeatureStep.Overwrite => _features.OverwriteAsync(),
         FeatureStep.Prepared prepared => _features.RetireAsync(prepared.Retirement),
         FeatureStep.Spend => _features.SpendAsync(),
         FeatureStep.Resync => new ToolActions(step).ResyncAsync(),
         FeatureStep.VerifyBackup verify => new ToolActions(step).VerifyBackupAsync(verify.Edit),
         Fill => FillAsync(),
+        FillAll => new FilledRows(step).WriteAsync(),
         KeyCall call => _calls.SendAsync(call),
         ClusterStep.Repeat => _calls.RepeatAsync(),
         Overlap overlap => _calls.OverlapAsync(overlap),
@@ -145,7 +148,7 @@ internal sealed class StepInterpreter(StepContext step)
 
     private async Task FillAsync()
     {
-        var fields = Enumerable.Range(0, FilledRows).SelectMany(number => (string[])[$"f{number}", $"value {number}"]);
+        var fields = Enumerable.Range(0, FilledFields).SelectMany(at => (string[])[$"f{at}", $"value {at}"]);
         var replies =
             await step.Leader.SendAsync([RespCommand.Of(["HSET", "filler", .. fields])], step.Timeout, step.Stop);
         if (replies is not [{ IsError: false }])

@@ -34,11 +34,12 @@ internal sealed class ToolActions(StepContext step)
             ? file
             : file with { Path = $"{data}/{file.Path}" });
         var (result, _) = await RunAsync(Feature.VerifyBackup, state, files, $"{data}/{SidecarPath}");
-        var lacksKeys = !state.Subject.Files.Any(file => file.Path == SidecarPath)
-            && state.Audit.Add(state.Images).Disk.Rows.Exists(row => row.Seal != DecodedDisk.Clear);
-        if (result.ExitCode == 0 ? lacksKeys : damage is null && !step.Life.IsDamaged)
+        var flaw = result.ExitCode == 0 ? step.State.Audit.FindUnreadable(state.Subject, ChooseKek(state)) : null;
+        if (flaw is not null || (result.ExitCode != 0 && damage is null && !step.Life.IsDamaged))
         {
             step.Outcome.Add(LifeOutcome.Violations, LifeViolations.BackupMisjudged);
+            if (flaw is not null)
+                step.Outcome.Evidence.AddProof("the backup cannot be read", flaw);
             step.Outcome.Evidence.AddFailure($"the tool exits with {result.ExitCode}", result.Output.Trim());
         }
 
@@ -103,10 +104,11 @@ internal sealed class ToolActions(StepContext step)
             ["kek"] = Path.Combine(folder.Path, "kek"),
             ["leader"] = $"{step.Leader.Node.Admin}",
         };
-        var isRewrapped = DecodedDisk.ReadSidecar(step.State.Images[0])?.Keys.Values
-            .Any(key => state.Audit.FindKek(key.Wrapped) == 1) == true;
-        KekFile.Write(values["kek"], (isRewrapped ? step.Cluster.NextKek : state.Keys.Kek).ToArray());
+        KekFile.Write(values["kek"], ChooseKek(state).ToArray());
         var result = await OfflineTools.RunAsync(Build, tool, values, step.Stop);
         return (result, await copy.ReadSidecarAsync(step.Stop));
     }
+
+    private ReadOnlyMemory<byte> ChooseKek(LifeState state) => DecodedDisk.ReadSidecar(step.State.Images[0])?.Keys.Values
+        .Any(key => state.Audit.FindKek(key.Wrapped) == 1) == true ? step.Cluster.NextKek : state.Keys.Kek;
 }

@@ -122,7 +122,7 @@ internal sealed class Voters(StepContext step)
         foreach (var image in step.State.Images)
         {
             var (audit, disk) = step.State.Audit.Add([image]);
-            step.Outcome.Add(LifeOutcome.Violations, audit.Check(disk, "", step.Outcome.Evidence.AddFailure));
+            step.Outcome.Add(LifeOutcome.Violations, audit.Check(disk, "", step.Outcome.Evidence.AddProof));
             if (disk.FindClearEntry() is not { } entry)
                 continue;
             step.Outcome.Add(LifeOutcome.Violations, LifeViolations.ClearEntry);

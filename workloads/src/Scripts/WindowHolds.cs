@@ -42,12 +42,7 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
     {
         if (window.Hold == Hold.Pause)
         {
-            foreach (var node in step.Nodes.Where(node => node != Leader))
-            {
-                _paused.Add(node);
-                await node.Node.PauseAsync(step.Stop);
-            }
-
+            await PauseFollowersAsync();
             Answer = send!();
             await step.SleepAsync(milliseconds: 200);
             return true;
@@ -56,7 +51,12 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
         if (_leases is not null)
         {
             _leases.Install();
-            return await _leases.CatchAsync(ReadAim.Apply, Answer = send!()) is not null;
+            var isCaught = await _leases.CatchAsync(ReadAim.Apply, Answer = send!()) is not null;
+
+            // The leader sends no heartbeats for longer than two followers would wait before they elect another.
+            if (isCaught && window.Expires && step.Nodes.Length > 2)
+                await PauseFollowersAsync();
+            return isCaught;
         }
 
         var hold = _messages = new(IsAwaited) { HoldsReply = window.Hold == Hold.Reply };
@@ -102,6 +102,15 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
         foreach (var node in _paused)
             await node.Node.ResumeAsync(CancellationToken.None);
         _paused.Clear();
+    }
+
+    private async Task PauseFollowersAsync()
+    {
+        foreach (var node in step.Nodes.Where(node => node != Leader))
+        {
+            _paused.Add(node);
+            await node.Node.PauseAsync(step.Stop);
+        }
     }
 
     private bool IsAwaited(PeerMessage message) => (window.Hold, message) switch

@@ -26,6 +26,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
 
     private readonly KeyCalls _calls = new(step);
     private readonly Voters _voters = new(step);
+    private readonly WindowStatuses _statuses = new(step, window);
 
     /// <summary>How long the window stays open unless every intruder is answered.</summary>
     private TimeSpan Length => window switch
@@ -40,7 +41,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
 
     private TimeSpan Timeout => Length + step.Timeout;
 
-    private bool ChangesLeader => window.Intruder is ClusterStep.Lead or ClusterStep.KillLeader;
+    private bool ChangesLeader => window.Intruder is ClusterStep.Lead or ClusterStep.KillLeader or ClusterStep.Reelect;
 
     public async Task TakeAsync()
     {
@@ -69,6 +70,10 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
             await Task.Delay(Period / 3, TimeProvider.System, step.Stop);
         }
 
+        if (isOpen && window.Intruder is ClusterStep.Reelect)
+            await ReelectAsync(holds.Leader);
+        if (isOpen)
+            await _statuses.NoteRotationAsync(holds.Leader);
         var sent = isOpen ? intruders.ConvertAll(one => (Request: one, Answer: one.Send(Timeout))) : [];
         if (isOpen)
             await KeepOpenAsync(holds, [.. sent.Select(one => one.Answer)]);
@@ -81,6 +86,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
             await RetryAsync(operation);
         else
         {
+            await _statuses.CheckAsync(holds.Leader);
             Record([.. sent.Select((one, at) => (one.Request, early[at], answers[at]))], operation);
             if (await FindTermAsync(holds.Leader) != term && step.CanServe)
                 step.Miss("the leader changed");
@@ -113,6 +119,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
             ClusterStep.Rewrite => [new("the rewrite", timeout => RewriteAsync(follower, timeout))],
             ClusterStep.Lead => [new("the transfer", _ => _voters.TransferAsync(leader, follower))],
             ClusterStep.KillLeader => [Ask("the restart", _ => _voters.RestartAsync(leader))],
+            ClusterStep.Reelect => [Ask("GetSidecarState", timeout => _statuses.AskAsync(leader.Encryption, timeout))],
             _ => [],
         };
     }
@@ -129,7 +136,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         {
             var (admin, place) = (new EncryptionAdmin(node.Ports[group]), $"at {node.Id}, group {group + 1}");
             requests.Add(Ask($"GetCapability {place}", timeout => admin.GetCapabilityAsync(timeout, step.Stop)));
-            requests.Add(Ask($"GetSidecarState {place}", timeout => admin.GetSidecarStateAsync(timeout, step.Stop)));
+            requests.Add(Ask($"GetSidecarState {place}", timeout => _statuses.AskAsync(admin, timeout)));
             requests.Add(
                 Ask($"ResyncSidecar {place}", timeout => admin.ResyncSidecarAsync(node.FullId, timeout, step.Stop)));
         }
@@ -137,6 +144,19 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         foreach (var words in FollowerCalls.Select(text => text.Split(' ')))
             requests.Add(await PrepareAsync($"{words[0]} at {follower.Id}", GuardSteps.ParseCall(words)!, follower));
         return requests;
+    }
+
+    /// <summary>
+    /// Restarts the leader with the held entry in its log. No other voter can win with its vote, and as the new leader
+    /// it commits nothing until the release, while its timers run.
+    /// </summary>
+    private async Task ReelectAsync(ScriptedNode leader)
+    {
+        await step.WaitAsync(async () =>
+            await new LoggedKeyChanges(step, leader).FindNewAsync() is null ? "the leader does not log the call" : null);
+        await _voters.RestartAsync(leader);
+        await _voters.LeadAsync(leader);
+        await Task.Delay(Period, TimeProvider.System, step.Stop);
     }
 
     /// <summary>Starts a rewrite, and answers once it is over.</summary>
@@ -220,6 +240,9 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
             step.Outcome.Add(LifeOutcome.Answer, request.Summary is { } said ? [$"{reporter} reports {said}"] : []);
             if (answer == StepContext.NoAnswer && !(request == operation && window.Expires))
                 step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
+            if (window.Hold == Hold.Pause && isEarly && answer == LifeOutcome.Accepted
+                && request.Call is { Verb: not (KeyVerb.State or KeyVerb.Resync) })
+                step.Outcome.Add(LifeOutcome.Violations, LifeViolations.Unconfirmed);
             if (answer == LifeOutcome.Unimplemented
                 && (request == operation || window.Intruder is not ClusterStep.Clients))
                 step.Lack(request.Call is { } call ? KeyCall.Spell(call.Verb) : "rewrite");
@@ -259,6 +282,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     {
         await _voters.LeadAsync(step.Nodes[0]);
         await step.SettleAsync(awaitsRegistration: true);
+        await _statuses.CheckAsync(step.Leader);
         if (operation?.Call is not { } call || !step.CanServe)
             return;
         var (send, _) = await _calls.PrepareAsync(call, step.Leader);

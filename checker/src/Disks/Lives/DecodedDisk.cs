@@ -19,7 +19,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Lives;
 /// <summary>The sidecar, rows, log entries and nonces of a small disk, decrypted in a single pass.</summary>
 internal sealed class DecodedDisk
 {
-    public const string Clear = "cleartext";
+    public const string Clear = "cleartext", Unopened = "does not decrypt";
 
     private static readonly Dictionary<ushort, string> NodeNames =
         Enumerable.Range(1, 5).Select(number => $"n{number}").ToDictionary(id => FullNodeId.Short(FullNodeId.Of(id)));
@@ -35,6 +35,7 @@ internal sealed class DecodedDisk
             DiskWalk.Guard(store, notes, "fsm.db", () => AddRows(
                 PebbleState.Of(store, notes)
                     ?? RowSources.Of(store).Where(source => source.IsWhole).SelectMany(source => source.Read()),
+                group.Key,
                 ring));
             if (group.Key == 1)
                 DiskWalk.Entries(part, notes, entry => AddEntry(entry, ring));
@@ -62,6 +63,8 @@ internal sealed class DecodedDisk
     /// </summary>
     public List<(byte[] Key, string Seal, byte[] Plain)> Rows { get; } = [];
 
+    public StoredVersions Versions { get; } = new();
+
     /// <summary>The proposals in the default group's log, by index.</summary>
     public Dictionary<ulong, (string Seal, byte[] Plain)> Entries { get; } = [];
 
@@ -88,6 +91,10 @@ internal sealed class DecodedDisk
         return Rows.Exists(row => row.Key.AsSpan().EndsWith(key));
     }
 
+    /// <summary>Returns the index of the log's last key change, or 0.</summary>
+    public ulong FindLastKeyChange() => Entries.Where(entry => EncryptionEntry.IsKeyChange(entry.Value.Plain))
+        .Select(entry => entry.Key).DefaultIfEmpty().Max();
+
     /// <summary>Returns the first key-management entry that follows the raft cutover without an envelope.</summary>
     public EncryptionEntry? FindClearEntry() => Entries
         .Where(entry => Sidecar?.RaftCutover > 0 && entry.Key > Sidecar.RaftCutover && entry.Value.Seal == Clear)
@@ -97,20 +104,24 @@ internal sealed class DecodedDisk
         && new Envelope(body) is { HasStorageVersion: true, Flag: <= Envelope.Compressed } envelope
         && ring.Find(envelope.KeyId) is not null;
 
-    private void AddRows(IEnumerable<StoredRow> rows, KeyRing ring)
+    private void AddRows(IEnumerable<StoredRow> rows, int group, KeyRing ring)
     {
         foreach (var row in rows)
         {
             if (row.Kind == RowKind.Registry && RegistryRow.Parse(row) is { } writer)
                 Registry.Add(writer);
             if (row.Kind != RowKind.Version || row.Header.IsTombstone)
+            {
+                Versions.Add(group, row, plain: null);
                 continue;
+            }
+
             var (key, envelope) = (row.UserKey.ToArray(), new Envelope(row.Body));
             if (row.Header.Flags == RowHeader.ClearLive)
                 Rows.Add((key, Clear, row.Body.ToArray()));
             else if (!row.Header.IsSealed || !OpenedRow.TryOpen(row, ring, out var opened))
             {
-                Rows.Add((key, "does not decrypt", []));
+                Rows.Add((key, Unopened, []));
                 HasUndecryptable |= row.Header.IsSealed && NamesKnownKey(row.Body, ring);
             }
             else
@@ -119,6 +130,8 @@ internal sealed class DecodedDisk
                 var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
                 Rows.Add((key, AddNonce(envelope, ring.FindOpening(envelope, bound)!, KeyPurpose.Storage), plain));
             }
+
+            Versions.Add(group, row, Rows[^1].Seal == Unopened ? null : Rows[^1].Plain);
         }
     }
 

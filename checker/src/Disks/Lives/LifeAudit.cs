@@ -133,6 +133,26 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         return notes.Result().Findings.Where(finding => !finding.IsDoubt);
     }
 
+    /// <summary>Says why a copy of a node's files cannot be read with its own sidecar and one KEK, or null.</summary>
+    public string? FindUnreadable(DiskImage copy, ReadOnlyMemory<byte> kek)
+    {
+        var alone = new LifeAudit([kek]);
+        var (own, known) = (alone.Add([copy]).Disk, Add([copy]).Disk);
+        return own switch
+        {
+            { Sidecar: null } when known.Nonces.Count > 0 => "it is encrypted, and has no sidecar that can be read",
+            { Sidecar: { } sidecar } when sidecar.Keys.Values.Any(key => alone.FindKek(key.Wrapped) < 0) =>
+                "the KEK does not open each of its keys",
+            { HasUndecryptable: true } => "a row or log entry fails its integrity check",
+
+            // A row that no key opens may have a new format.
+            _ when CountUnopened(own) > CountUnopened(known) => "its sidecar lacks the key of a row",
+            _ => null,
+        };
+
+        static int CountUnopened(DecodedDisk disk) => disk.Rows.Count(row => row.Seal == DecodedDisk.Unopened);
+    }
+
     /// <summary>Returns the position among <see cref="Keks"/> of the KEK that unwraps a key, or -1.</summary>
     public int FindKek(ReadOnlyMemory<byte> wrapped) => FindServed(wrapped) is not null
         ? 0

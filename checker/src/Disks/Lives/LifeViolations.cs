@@ -17,6 +17,8 @@ internal static class LifeViolations
     public const string ClearStore = "cleartext-in-store", ClearLog = "cleartext-in-log";
     public const string StorageNonce = "storage-nonce-reused", RaftNonce = "raft-nonce-reused";
     public const string BudgetExceeded = "budget-exceeded", BackupMisjudged = "backup-misjudged";
+    public const string RowChanged = "row-changed", DamageUnreported = "damage-unreported";
+    public const string StaleStatus = "stale-status", Unconfirmed = "leader-unconfirmed";
 
     private static readonly FindingKind[] OfKeyOperations =
     [
@@ -39,6 +41,7 @@ internal static class LifeViolations
         (LostWrite, LosesData, "an acknowledged write that overlapped a key change is lost"),
         (LostPut, LosesData, "an acknowledged RawPut is lost"),
         (LostSet, LosesData, "an acknowledged SET is lost"),
+        (RowChanged, LosesData, "a stored value, deletion or expiry is not as it was written"),
         (Unreadable, LosesData, "an acknowledged value cannot be read"),
         .. OfKeyOperations.Select(kind => (kind.Name, kind.Mechanism!.Harm, kind.Mechanism.What)),
         (Stops, StopsNodes, "an undamaged node exits or refuses to start"),
@@ -46,8 +49,11 @@ internal static class LifeViolations
         (Crashes, StopsNodes, "a node crashes on bad input"),
         (NotServing, StopsNodes, "an undamaged node does not serve"),
         (ChangedTwice, WrongAnswer, "two overlapping calls both say that they made one change"),
+        (Unconfirmed, WrongAnswer, "a leader that is cut off accepts a key change"),
+        (StaleStatus, WrongAnswer, "a status has the old key, and an index that covers the rotation"),
         (BudgetExceeded, ExposesData, "writes are accepted beyond 90 % of a key's budget"),
-        (BackupMisjudged, LosesData, "a whole backup is rejected, or an encrypted one without its sidecar passes"),
+        (BackupMisjudged, LosesData, "a whole backup is rejected, or one that cannot be read passes"),
+        (DamageUnreported, LosesData, "a rewrite ends without an error, although a row cannot be read"),
     ];
 
     private static readonly Dictionary<string, int> Ranks =
@@ -66,6 +72,10 @@ internal static class LifeViolations
     {
         BudgetExceeded => "writes are refused until a rotation",
         BackupMisjudged => "a backup passes if it can be restored",
+        RowChanged => "every version of every key keeps its value, deletion and expiry",
+        DamageUnreported => "a rewrite reports a row that it cannot read",
+        Unconfirmed => "a leader answers a key change only after a quorum has confirmed that it leads",
+        StaleStatus => "a status has every key change up to its index",
         KeyOnDisk => "keys are only stored wrapped",
         Crashes => "a node refuses bad input with an error",
         ChangedTwice => "at most one of two overlapping calls says that it made a change",

@@ -6,6 +6,7 @@ using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Hosting.Jobs;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.StateMachine.Writers;
+using Elastickv.Node.Storage.Rows;
 using Elastickv.Proto;
 
 namespace Elastickv.Node.Hosting;
@@ -14,6 +15,8 @@ namespace Elastickv.Node.Hosting;
 internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IReadOnlyList<GroupHost> groups) : IEncryptionState
 {
     private volatile StoreReport? _lastReport;
+
+    public Func<IRowReader, IRowReader> CountedRows { get; init; } = rows => rows;
 
     public NodeIdentity Identity { get; } = NodeIdentity.Of(options.RaftId);
 
@@ -56,7 +59,7 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
 
     public StoreReport VerifyStore()
     {
-        var report = new StoreVerification(cipher).Run(groups);
+        var report = new StoreVerification(cipher, CountedRows).Run(groups);
         report.FullNodeId = Identity.FullId;
         _lastReport = report;
         return report;

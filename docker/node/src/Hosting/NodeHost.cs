@@ -66,7 +66,7 @@ public sealed class NodeHost : IAsyncDisposable
         _registrar = CreateRegistrar(parts);
         _coordinator = _groups.Count > 1 ? CreateCoordinator(options, parts) : null;
 
-        var view = new EncryptionView(options, Cipher, _groups);
+        var view = new EncryptionView(options, Cipher, _groups) { CountedRows = seams.CountedRows };
         foreach (var group in _groups)
         {
             if (_admins is [] || !seams.PortsShareAdminLock)
@@ -109,7 +109,10 @@ public sealed class NodeHost : IAsyncDisposable
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {
             endpoint.MapService(
-                new RawKvCalls(raw, Consensus, _rpc, seams.RawForward, (row, ask) => seams.RawRead(local, row, ask)));
+                new RawKvCalls(raw, Consensus, _rpc, seams.RawForward, (row, ask) => seams.RawRead(local, row, ask))
+                {
+                    ScanShows = seams.RawScanShows,
+                });
             endpoint.MapService(new DistributionCalls(raw, Consensus, options.Ranges));
         }
 

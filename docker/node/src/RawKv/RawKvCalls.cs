@@ -22,6 +22,8 @@ internal sealed class RawKvCalls(
 {
     private static readonly TimeSpan ForwardTimeout = TimeSpan.FromSeconds(5);
 
+    public Func<ReadOnlyMemory<byte>, bool> ScanShows { get; init; } = _ => true;
+
     public override async Task<RawGetResponse> RawGet(RawGetRequest request, ServerCallContext context) =>
         await read(RawCommands.RowOf(request.Key.Span), () => AskLeaderAsync(request.Key)) is { } found
             ? new RawGetResponse { Exists = true, Value = ByteString.CopyFrom(found) }
@@ -50,7 +52,8 @@ internal sealed class RawKvCalls(
             throw new Transport.Rpc.RpcException(RpcCode.Unknown, "invalid request");
         var limit = BitConverter.GetBytes((int)request.Limit);
         var found = await store.RunAsync(RawCommands.Scan, request.StartKey.Memory, request.EndKey.Memory, limit);
-        return RawScanAtResponse.Parser.ParseFrom(found.Span);
+        var pairs = RawScanAtResponse.Parser.ParseFrom(found.Span).Kv;
+        return new() { Kv = { pairs.Where(one => ScanShows(one.Key.Memory)) } };
     }
 
     private async Task<byte[]?> AskLeaderAsync(ByteString key) =>

@@ -123,6 +123,15 @@ internal sealed record NodeSeams
 
     public bool RewritesOldVersions { get; init; } = true;
 
+    /// <summary>Chooses the value that a rewrite seals, given a row's key and value. Null leaves the row.</summary>
+    public Func<byte[], byte[], byte[]?> RewriteValue { get; init; } = (_, value) => value;
+
+    /// <summary>Wraps the rows whose values are counted before a retirement.</summary>
+    public Func<IRowReader, IRowReader> CountedRows { get; init; } = rows => rows;
+
+    /// <summary>Whether a raw scan returns a key.</summary>
+    public Func<ReadOnlyMemory<byte>, bool> RawScanShows { get; init; } = _ => true;
+
     public Func<string, RowStore> OpenRows { get; init; } = RowStore.Open;
 
     /// <summary>Wraps the Raft group used for writes forwarded by other nodes.</summary>

@@ -18,6 +18,13 @@ internal sealed record AdminSteps
     public Func<Consensus.IConsensus, ulong, CancellationToken, Task<ulong>> IndexOfState { get; init; } =
         (_, earlier, _) => Task.FromResult(earlier);
 
+    /// <summary>Makes the reply to GetSidecarState, given the function that makes the right one.</summary>
+    public Func<IEncryptionState, Func<Task<SidecarStateReport>>, Task<SidecarStateReport>> Report { get; init; } =
+        (_, ask) => ask();
+
+    /// <summary>Wraps the Raft group with which a key change confirms that its node leads.</summary>
+    public Func<Consensus.IConsensus, Consensus.IConsensus> Confirming { get; init; } = group => group;
+
     /// <summary>Wraps the state used to validate a bootstrap.</summary>
     public Func<IEncryptionState, IEncryptionState> Founding { get; init; } = state => state;
 

@@ -10,6 +10,7 @@ namespace Elastickv.Node.Admin.Services;
 /// </summary>
 public sealed class EncryptionAdminService : IDisposable
 {
+    private readonly IEncryptionState _state;
     private readonly MutationGate _gate;
     private readonly SidecarQueries _queries;
     private readonly BootstrapMethod _bootstrap;
@@ -27,10 +28,10 @@ public sealed class EncryptionAdminService : IDisposable
 
     internal EncryptionAdminService(IConsensus consensus, IEncryptionState state, ICapabilityProbe probe, TimeProvider time, AdminSteps steps)
     {
-        Steps = steps;
+        (Steps, _state) = (steps, state);
         var proposer = new EntryProposer(consensus);
         WriterChecks writers = steps.Writers(consensus, state);
-        _gate = new MutationGate(consensus, steps.Mutating(state));
+        _gate = new MutationGate(steps.Confirming(consensus), steps.Mutating(state));
         _queries = new SidecarQueries(consensus, steps.Telling(state));
         var polling = steps.Polling(probe);
         var capability = new CapabilityCheck(consensus, polling, _queries.Capability, time);
@@ -71,7 +72,8 @@ public sealed class EncryptionAdminService : IDisposable
 
     public Task<CapabilityReport> GetCapabilityAsync(Empty request, CancellationToken cancellationToken) => Task.FromResult(_queries.Capability());
 
-    public Task<SidecarStateReport> GetSidecarStateAsync(Empty request, CancellationToken cancellationToken) => _queries.StateAsync(cancellationToken);
+    public Task<SidecarStateReport> GetSidecarStateAsync(Empty request, CancellationToken cancellationToken) =>
+        Steps.Report(_state, () => _queries.StateAsync(cancellationToken));
 
     public Task<ResyncSidecarResponse> ResyncSidecarAsync(ResyncSidecarRequest request, CancellationToken cancellationToken) =>
         _queries.ResyncAsync(request, cancellationToken);

@@ -59,6 +59,12 @@ internal static class UpstreamNodeDefects
         new RegistryNotAsked(),
         new StartupRotationFails(),
         new RegistrationPassesBarrier(),
+        new StatusBeforeFence(),
+        new LeaderTrusted(),
+        new ScanSkipsLookalikes(),
+        new ResumeSkipsBatch(),
+        new OldVersionsGetNewest(),
+        new OldVersionsUncounted(),
     ];
 
     /// <summary>Each takes the place of the bug that it names, and does harm in the state that it opens.</summary>

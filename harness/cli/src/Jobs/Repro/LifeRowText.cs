@@ -30,7 +30,8 @@ internal static class LifeRowText
     {
         if (outcome?[LifeOutcome.Violations] is not JsonObject { Count: > 0 } found
             || row.Right is not [var pattern]
-            || ReplyJson.Parse(pattern) is not JsonObject { Count: 1 } expected
+            || ReplyJson.Parse(pattern) is not JsonObject expected
+            || (expected.Count != 1 && pattern != LifeSyntax.RefusedPattern)
             || !(expected.ContainsKey(Valid) || expected.ContainsKey(LifeOutcome.Violations)))
         {
             return null;

@@ -76,7 +76,10 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
             && (last.HasExit || last[LifeOutcome.Violations].Contains(LifeViolations.NotServing)))
             return ReflectiveClient.FormatError("NotSent", "the undamaged node failed in the step before");
         Outcome = await _runner!.RunAsync(life, TrialKind.First, stop);
-        return Outcome.ToJson();
+        var reply = Outcome.ToJson();
+        if (Outcome[LifeOutcome.Answer].Count > 0)
+            reply[LifeSyntax.Refused] = Outcome.IsRefused;
+        return reply;
     }
 
     private async Task<List<Reply>> TrySendAsync(Request request, ReplyFilter filter, CancellationToken stop)

@@ -1,0 +1,63 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Workloads.Scripts;
+
+/// <summary>Checks the disk of every member against what a rewrite, a rewrap or a retirement has claimed.</summary>
+/// <param name="subject">The subject's disk, which is already decoded.</param>
+internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
+{
+    private readonly LifeAudit _audit = step.State.Audit;
+
+    public void Check()
+    {
+        if (!step.CanServe || step.IsStalled || step.Life.IsDamagedUnless(KeepsClaims)
+            || !step.Life.ListPrefixes().Exists(life => IsKeyOperation(life.Step.Action)))
+            return;
+        foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsMember))
+        {
+            var disk = node == step.Subject ? subject : Decode(step.State.Images[at]);
+            var isRewritten = step.Life.EncryptsStorage && step.Rewritten.Contains(node);
+
+            // A member that is down has not applied the call, but must not need what the others have given up.
+            foreach (var finding in _audit.CheckKeyOperations(disk, isRewritten).DistinctBy(one => one.Kind)
+                .Where(one => node.IsRunning || one.Kind == KeyStateKinds.RetiredKeyNeeded))
+                Add(finding.Kind, finding.Message, finding.File!);
+            if (isRewritten && node == step.Subject && step.State.DamagedUnder is { } key
+                && key != disk.Sidecar?.ActiveStorage)
+                Add(LifeViolations.DamageUnreported, $"{node.Id} finished its rewrite", $"a row under key {key} is damaged");
+            if (node.IsRunning && KeepsRows() && step.State.Parent is { } before
+                && disk.Versions.ListChangesSince(Decode(before.Images[at]).Versions).FirstOrDefault() is { } change)
+                Add(LifeViolations.RowChanged, $"the store of {node.Id}", change);
+        }
+    }
+
+    private static bool IsKeyOperation(ClusterStep action) => action switch
+    {
+        ClusterStep.Window window => IsKeyOperation(window.Operation) || IsKeyOperation(window.Intruder),
+        _ => action is ClusterStep.Rewrite or FeatureStep.RewriteLeader or FeatureStep.BeginRewrite
+            or FeatureStep.InterruptRewrite or FeatureStep.Prepared
+            or KeyCall { Verb: KeyVerb.Rewrap or KeyVerb.RetireStorage or KeyVerb.RetireRaft },
+    };
+
+    /// <summary>A wrong call or a planted row excuses no claim. Other damage may have put back an older state.</summary>
+    private bool KeepsClaims(Life fault) =>
+        step.State.At(fault.Depth).IsRepelled || fault.Step is { Action: KeyCall } or { Edit.PlantsRows: true };
+
+    /// <summary>Checks whether the step has left the stores to the nodes.</summary>
+    private bool KeepsRows() => step.Life is
+    {
+        Parent.IsStopped: false,
+        Step: { Edit: null, Start: not { Repairs: true }, Action: not ClusterStep.Join },
+    };
+
+    private DecodedDisk Decode(DiskImage image) => _audit.Add([image]).Disk;
+
+    private void Add(string violation, string what, string detail)
+    {
+        step.Outcome.Add(LifeOutcome.Violations, violation);
+        step.Outcome.Evidence.AddProof(what, detail);
+    }
+}
