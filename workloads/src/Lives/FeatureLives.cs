@@ -43,6 +43,10 @@ internal sealed class FeatureLives(FeatureSurvey survey)
     public IEnumerable<GuardCase> Cases => All.Where(one =>
         one.Family.Split('+').All(name => survey.Usable.Any(feature => feature.Name == name)));
 
+    /// <summary>Lists the cases that need a feature, whatever else they need.</summary>
+    public static IEnumerable<GuardCase> ListOf(Feature feature) =>
+        All.Where(one => one.Family.Split('+').Contains(feature.Name, StringComparer.Ordinal));
+
     /// <summary>Notes the candidate's outcome of a life's last step.</summary>
     public void Add(Life life, LifeOutcome outcome)
     {

@@ -48,5 +48,4 @@ internal sealed class LifeCheck(IReadOnlyList<KnownIssue> open)
         Feature.All.FirstOrDefault(one => step.Subject.StartsWith(one.Name, StringComparison.Ordinal))?.Call is { } call
             ? $"{call}, or has another name for it (docs/features.md)"
             : "the call";
-    }
 }

@@ -104,7 +104,7 @@ internal sealed class DecodedDisk
         && new Envelope(body) is { HasStorageVersion: true, Flag: <= Envelope.Compressed } envelope
         && ring.Find(envelope.KeyId) is not null;
 
-    private void AddRows(IEnumerable<StoredRow> rows, int group, KeyRing ring)
+    private void AddRows(IEnumerable<StoredRow> rows, ulong group, KeyRing ring)
     {
         foreach (var row in rows)
         {

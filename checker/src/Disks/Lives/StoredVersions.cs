@@ -11,10 +11,10 @@ internal sealed class StoredVersions
 {
     private readonly List<Version> _versions = [];
 
-    private readonly Dictionary<int, StoreMeta> _groups = [];
+    private readonly Dictionary<ulong, StoreMeta> _groups = [];
 
     /// <param name="plain">The value of a version; null if it does not decrypt, or the row is no version.</param>
-    public void Add(int group, StoredRow row, byte[]? plain)
+    public void Add(ulong group, StoredRow row, byte[]? plain)
     {
         _groups.TryAdd(group, new());
         if (row.Kind == RowKind.Meta)
@@ -64,7 +64,7 @@ internal sealed class StoredVersions
     private string Describe(Version one) =>
         one.Header.IsTombstone ? "deletion" : FindNewest(one) == one ? "newest version" : "older version";
 
-    private sealed record Version(int Group, string Key, ulong Timestamp, RowHeader Header, byte[]? Plain)
+    private sealed record Version(ulong Group, string Key, ulong Timestamp, RowHeader Header, byte[]? Plain)
     {
         public string Name => PrintableKey.Of(Encoding.Latin1.GetBytes(Key));
     }

@@ -14,7 +14,7 @@ using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
-using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -29,7 +29,8 @@ internal sealed class ReproCommand
 
     private readonly Argument<string[]> _ids = new("id")
     {
-        Description = "Known issues, such as U-70, or request files (FILE.txt). [default: all, the worst first]",
+        Description = "Known issues, such as U-70, request files (FILE.txt), or features, such as retire, whose "
+            + "lives are shipped. [default: all bugs, the worst first]",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -95,7 +96,9 @@ internal sealed class ReproCommand
         }));
 
     private static IEnumerable<string> Preview(KnownIssue issue, ReproFiles files) =>
-        (files.FindRequests(issue)?.ListSent() ?? []).Prepend($"# {issue.Id} runs {ReproFiles.Name(issue)}");
+        PlainReproductions.FindFeature(issue) is { } feature
+            ? FeatureLives.ListOf(feature).Select(one => $"{one.Life}")
+            : (files.FindRequests(issue)?.ListSent() ?? []).Prepend($"# {issue.Id} runs {ReproFiles.Name(issue)}");
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
@@ -167,7 +170,7 @@ internal sealed class ReproCommand
         return HarmOrder.Sort(ids.Select(id => IssueLookup.Find(id, all) ?? id switch
         {
             ['-', ..] => throw new BadInputException($"the option {id} is unknown: see repro --help."),
-            _ when RequestFile.IsPath(id) => PlainReproductions.Create(id),
+            _ when PlainReproductions.IsName(id) => PlainReproductions.Create(id),
             _ => throw IssueLookup.Refuse(id, all),
         }));
     }

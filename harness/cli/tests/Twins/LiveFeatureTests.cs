@@ -13,12 +13,15 @@ internal sealed class LiveFeatureTests
     private const string OldKeysRewrapped =
         "BSR+, rotate-storage, rotate-raft, write, restart both-keks, write, rewrap";
 
+    private const string Filled = "BS+, fill all, rotate-storage, write";
+
     [Test]
     public async Task Each_feature_of_the_reference_node_succeeds_without_a_violation()
     {
         using var disks = TemporaryFolder.Create("lives");
         var features = new FeatureLives(new() { Expected = Feature.All });
-        var left = new ConcurrentQueue<GuardCase>(features.Cases);
+        var left = new ConcurrentQueue<GuardCase>(
+            features.Cases.Concat(GuardTable.Cases.Where(one => one.Family == "kinds")));
         var steps = new ConcurrentQueue<(Life Life, LifeOutcome Outcome)>();
 
         await Task.WhenAll(Enumerable.Range(1, 2 * Environment.ProcessorCount).Select(async lane =>
@@ -26,7 +29,7 @@ internal sealed class LiveFeatureTests
             await using var runner = LiveLifeTests.CreateRunner($"{disks.Path}/{lane}");
             while (left.TryDequeue(out var one))
             {
-                foreach (var life in one.Life.ListPrefixes(after: one.Phase.Depth))
+                foreach (var life in ListSteps(one))
                     steps.Enqueue((life, await runner.RunAsync(life, TrialKind.First, default)));
             }
         }));
@@ -50,16 +53,28 @@ internal sealed class LiveFeatureTests
     [TestCase("rewrap-resets-epochs", OldKeysRewrapped, LifeViolations.Stops)]
     [TestCase("rewrap-unchecked", "PBSR, restart both-keks, restart old-kek, rewrap", LifeViolations.Stops)]
     [TestCase("write-budget-ignored", "BS+, restart budgeted", LifeViolations.BudgetExceeded)]
+    [TestCase("resume-skips-batch", $"{Filled}, rewrite across kill", "rewrite-incomplete")]
+    [TestCase("old-versions-get-newest", "B+, fill all, enable-storage, write, rewrite", LifeViolations.RowChanged)]
+    [TestCase("old-versions-uncounted", "N+, bootstrap, enable-storage, overwrite", "retired-key-needed")]
+    [TestCase("absent-learner-skipped", "PBSR, stop-follower, rotate-storage, rewrite leader", "retired-key-needed")]
+    [TestCase("scan-skips-lookalikes", "N+, fill all", "row-changed: a scan of raw keys in !encryption|writers|")]
+    [TestCase("leader-trusted", "VBSR, hold pause enable-storage", LifeViolations.Unconfirmed)]
+    [TestCase("status-before-fence", "VBSR, hold apply rotate-storage send clients", LifeViolations.StaleStatus)]
+    [TestCase("status-before-fence", "VBSR, hold append rotate-storage send election", LifeViolations.StaleStatus)]
     public async Task A_case_finds_a_planted_bug_without_a_base(string defect, string beginning, string violation)
     {
         using var disks = TemporaryFolder.Create("lives");
         await using var runner = LiveLifeTests.CreateRunner(disks.Path, defect);
-        var one = FeatureLives.All.First(one => one.Text.StartsWith(beginning, StringComparison.Ordinal));
+        var one = FeatureLives.All.Concat(GuardTable.Cases)
+            .First(one => one.Text.StartsWith(beginning, StringComparison.Ordinal));
 
         var found = new List<string>();
-        foreach (var life in one.Life.ListPrefixes(after: one.Phase.Depth))
+        foreach (var life in ListSteps(one))
             found.AddRange((await runner.RunAsync(life, TrialKind.First, default))[LifeOutcome.Violations]);
 
         Assert.That(found, Has.Some.StartsWith(violation));
     }
+
+    private static IEnumerable<Life> ListSteps(GuardCase one) =>
+        one.Life.ListPrefixes(after: one.Phase.Depth).Where(life => !life.IsStopped);
 }

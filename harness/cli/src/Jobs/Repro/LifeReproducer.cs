@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -36,11 +37,27 @@ internal sealed class LifeReproducer(RunSubject build, PlanSettings settings, Fu
         if (search.Count == 0 || settings.Unencrypted)
             return null;
         using var heartbeat = announce($"{TextLayout.Count(search.Count, "variant")} of its lives");
+        var failed = await RunOnLanesAsync(runners => search.RunAsync(runners, stop));
+        return failed?.ToResult(Verdict.Invalid, "in a variant of its life, ");
+    }
+
+    public async Task<ReproResult> RunFeatureAsync(
+        Feature feature, IReadOnlyList<KnownIssue> open, CancellationToken stop)
+    {
+        if (settings.Unencrypted)
+            return new(Verdict.Unknown, "its lives need the encryption flags");
+        var trial = new FeatureTrial(feature, open);
+        using var heartbeat = announce($"its {trial.Count} lives");
+        return await RunOnLanesAsync(runners => trial.RunAsync(runners, stop));
+    }
+
+    private async Task<T> RunOnLanesAsync<T>(Func<List<LifeRunner>, Task<T>> run)
+    {
         using var disks = TemporaryFolder.Create("lives");
         var runners = Enumerable.Range(1, Lanes).Select(lane => CreateRunner($"{disks.Path}/{lane}")).ToList();
         try
         {
-            return (await search.RunAsync(runners, stop))?.ToResult(Verdict.Invalid, "in a variant of its life, ");
+            return await run(runners);
         }
         finally
         {

@@ -43,8 +43,11 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
     {
         var lives = new LifeReproducer(Template.Subject, Setup.ApplyTo(RandomPlans.Defaults), Announce);
-        var result = await lives.RunShortestAsync(issue, Repeat, stop);
-        if (result is null || (!result.ShowsBug && issue.ReproducedBy is not null))
+        var feature = PlainReproductions.FindFeature(issue);
+        var result = feature is null
+            ? await lives.RunShortestAsync(issue, Repeat, stop)
+            : await lives.RunFeatureAsync(feature, Known.Issues, stop);
+        if (result is null || (!result.ShowsBug && issue.ReproducedBy is not null && feature is null))
             result = await RunReproductionAsync(issue, stop);
         if (result.Verdict == Verdict.Valid && IsInProof && !Template.IsBase)
             result = await lives.RunVariantsAsync(issue, Files.ListLives(issue), Known.Issues, stop) ?? result;

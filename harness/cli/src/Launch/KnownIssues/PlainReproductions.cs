@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Reproductions;
 
@@ -10,7 +11,13 @@ internal static class PlainReproductions
 {
     public static KnownIssue Create(string path) => new(path, "") { Reproduction = new() { Run = path } };
 
-    public static bool Includes(KnownIssue issue) => issue.Id == issue.ReproducedBy && RequestFile.IsPath(issue.Id);
+    public static bool Includes(KnownIssue issue) => issue.Id == issue.ReproducedBy && IsName(issue.Id);
+
+    /// <summary>Checks whether a word names a request file, or a feature, whose lives are shipped.</summary>
+    public static bool IsName(string word) => RequestFile.IsPath(word) || Feature.All.Any(one => one.Name == word);
+
+    public static Feature? FindFeature(KnownIssue issue) =>
+        Includes(issue) ? Feature.All.FirstOrDefault(one => one.Name == issue.Id) : null;
 
     /// <param name="choice">The known issues, whose lists and reproductions may be in the folder too.</param>
     /// <exception cref="BadInputException">The folder is unreadable, or has a file that would not be run.</exception>
