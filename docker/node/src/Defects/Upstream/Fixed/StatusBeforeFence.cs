@@ -1,4 +1,5 @@
 using Elastickv.Node.Admin;
+using Elastickv.Node.Admin.Services;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Fixed;
