@@ -19,7 +19,8 @@ internal static class FeatureStep
     public sealed record InterruptRewrite(ClusterStep? Meanwhile) : ClusterStep;
 
     /// <summary>Gives one key a new value, so that only its older versions have the older data key.</summary>
-    public sealed record Overwrite : ClusterStep;
+    /// <param name="Size">The bytes of the value, which cannot be compressed.</param>
+    public sealed record Overwrite(int Size) : ClusterStep;
 
     /// <summary>Writes until the node refuses.</summary>
     public sealed record Spend : ClusterStep

@@ -30,7 +30,8 @@ internal static class FeatureSteps
         Interrupt("snapshot", "take a snapshot", new Snapshot()),
         Interrupt("rotate-storage", "rotate the storage key", new KeyCall(KeyVerb.RotateStorage)),
         Interrupt("rewrap", "rewrap the keys", new KeyCall(KeyVerb.Rewrap)),
-        Create("overwrite", "give one key a new value", new FeatureStep.Overwrite()),
+        Create("overwrite", "give one key a new value", new FeatureStep.Overwrite(32)),
+        Create("overwrite large", "give one key a new value of 1.1 MB", new FeatureStep.Overwrite(1_100_000)),
         Create(
             "old store unflushed",
             "restart as if a power loss had left the store of step",

@@ -7,7 +7,7 @@ internal sealed record GuardCase(string Family, string Text, Life Phase, Life Li
 {
     /// <summary>
     /// Whether a pull request leaves it out: it counts a build's reads of its sidecar, which a harmless change can
-    /// renumber, or it is one of the many further windows.
+    /// renumber, or it is one of the many further windows and filled stores.
     /// </summary>
     public bool IsNightly => Family is "reads" or "crossed";
 }

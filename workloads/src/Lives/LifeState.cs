@@ -99,7 +99,8 @@ internal sealed record LifeState(ImmutableArray<DiskImage> Images, LifeAudit Aud
     }
 
     private LifeState RaiseIfCurrent() => Images
-        .Select(one => DecodedDisk.ReadSidecar(one) is { } sidecar ? KeyState.Of(sidecar) : null).Distinct().Count() == 1
+        .Select(one => DecodedDisk.ReadSidecar(one) is { } sidecar ? KeyState.Of(sidecar) : null)
+        .Distinct().Count() == 1
             ? WithSubject(RaiseIndex(Subject))
             : this;
 

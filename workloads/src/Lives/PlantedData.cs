@@ -15,7 +15,7 @@ internal static class PlantedData
     /// <summary>The edit <c>rows</c>: encrypted rows that were changed without the key.</summary>
     public static DiskEdit Rows { get; } = PlantRows(only: null);
 
-    /// <summary>Parses <c>row changed|unknown-key|short|cleared</c>, which plants one of those rows.</summary>
+    /// <summary>Parses <c>row changed|unknown-key|short|cleared</c>, which plants one in the last group.</summary>
     public static DiskEdit? ParseRow(string how) => how switch
     {
         "changed" => PlantRows("value+byte 15 1"),
@@ -73,7 +73,7 @@ internal static class PlantedData
     }
 
     /// <param name="only">One of <see cref="EditedRows.Names"/>; null for all, which every later step reads.</param>
-    private static DiskEdit PlantRows(string? only) => new((state, _) =>
+    private static DiskEdit PlantRows(string? only) => new((state, life) =>
     {
         var active = DecodedDisk.ReadSidecar(state.Subject)?.ActiveStorage ?? 0;
         if (state.Audit.FindKey(active) is null || state.Audit.FindKey(1) is null)
@@ -82,7 +82,10 @@ internal static class PlantedData
             ? EditedRows.FindPrefix(state.Audit.Add(state.Images).Disk.Rows.Select(row => row.Key), first.Key)
             : [];
         var rows = EditedRows.Create(prefix, active, 1, id => state.Audit.FindKey(id)!);
-        return Store(state, only is null ? rows : [rows[EditedRows.Names.IndexOf(only)]]) with
+        var planted = only is null
+            ? Store(state, rows)
+            : Store(state, [rows[EditedRows.Names.IndexOf(only)]], (ulong)life.Size.Groups);
+        return planted with
         {
             HasEditedRows = state.HasEditedRows || only is null,
             DamagedUnder = active,
@@ -102,8 +105,8 @@ internal static class PlantedData
         _ => Forgeries.CreateOperation(verb == KeyVerb.RotateRaft, new(id ?? 9, state.FindKey(id ?? 9)), Own),
     };
 
-    private static LifeState Store(LifeState state, List<(byte[] Key, byte[]? Value)> rows) =>
-        StoreEdits.Put(state.Subject, rows) is { } image
+    private static LifeState Store(LifeState state, List<(byte[] Key, byte[]? Value)> rows, ulong group = 1) =>
+        StoreEdits.Put(state.Subject, rows, group) is { } image
             ? state.WithSubject(image)
             : state with { Lacks = "a Pebble or SQLite store" };
 }

@@ -26,7 +26,7 @@ internal sealed partial class RowKinds(int depth)
     /// <summary>The beginning of every mark that must not be readable after a cutover.</summary>
     public string Secret { get; } = Convert.ToHexString(LifeKeys.Derive($"all {depth}"))[..32];
 
-    public List<Kind> All => field ??= [.. ListRaw(), .. ListRedis(), .. ListDynamo(), .. ListS3(), .. ListSqs()];
+    public List<Kind> All => field ??= [.. ListRaw(), .. ListRedis(), .. ListDynamo(), .. ListS3(), CreateQueue()];
 
     /// <summary>Matches the marks of values, those of members and empty rows, and the length of a queue.</summary>
     [GeneratedRegex(
@@ -113,7 +113,8 @@ internal sealed partial class RowKinds(int depth)
             "KeySchema":[{"AttributeName":"k","KeyType":"HASH"}],
             "AttributeDefinitions":[{"AttributeName":"k","AttributeType":"S"}]
             """);
-        yield return new("an overwritten item", [create, Put("a", "first"), Put("a", "a")], Name("GetItem", "a"), Value("a"));
+        yield return new(
+            "an overwritten item", [create, Put("a", "first"), Put("a", "a")], Name("GetItem", "a"), Value("a"));
         yield return new("a deleted item", [Put("b", "b"), Name("DeleteItem", "b")], Name("GetItem", "b"), "");
         yield return new("a scan of a table", [], Call("Scan", "\"Limit\":9"), Value("a"));
 
@@ -148,31 +149,22 @@ internal sealed partial class RowKinds(int depth)
             new JsonObject { ["Bucket"] = $"kinds-{depth}-bucket", ["Key"] = key, ["Body"] = body }.ToJsonString());
     }
 
-    /// <summary>A receipt is a write, so only the disk shows the messages' bodies.</summary>
-    private IEnumerable<Kind> ListSqs()
+    /// <summary>A receipt is a write, so only the disk shows the message's body.</summary>
+    private Kind CreateQueue()
     {
-        yield return Create("a queue", $"kinds-{depth}-queue", "{}", "");
-        yield return Create(
-            "a FIFO queue",
-            $"kinds-{depth}-ordered.fifo",
-            """{"FifoQueue":"true"}""",
-            ""","MessageGroupId":"a","MessageDeduplicationId":"a" """);
+        var (name, body) = ($"kinds-{depth}-queue.fifo", Value("a"));
+        var create = $$$"""{"QueueName":"{{{name}}}","Attributes":{"FifoQueue":"true"}}""";
+        return new(
+            "a queue",
+            [
+                Http(RequestTable.Sqs, "CreateQueue", create),
+                Call("SendMessage", $""" "MessageBody":"{body}","MessageGroupId":"a","MessageDeduplicationId":"a" """),
+            ],
+            Call("GetQueueAttributes", """ "AttributeNames":["ApproximateNumberOfMessages"] """),
+            "NumberOfMessages\":\"1");
 
-        Kind Create(string name, string queue, string attributes, string more)
-        {
-            var url = $"\"QueueUrl\":\"http://localhost/{queue}\"";
-            return new(
-                name,
-                [
-                    Http(RequestTable.Sqs, "CreateQueue", $$"""{"QueueName":"{{queue}}","Attributes":{{attributes}}}"""),
-                    Http(RequestTable.Sqs, "SendMessage", $$"""{{{url}},"MessageBody":"{{Value("a")}}"{{more}}}"""),
-                ],
-                Http(
-                    RequestTable.Sqs,
-                    "GetQueueAttributes",
-                    $$"""{{{url}},"AttributeNames":["ApproximateNumberOfMessages"]}"""),
-                "NumberOfMessages\":\"1");
-        }
+        Call Call(string operation, string fields) =>
+            Http(RequestTable.Sqs, operation, $$"""{"QueueUrl":"http://localhost/{{name}}",{{fields}}}""");
     }
 
     /// <param name="Words">A command and its arguments, or an operation and its JSON.</param>

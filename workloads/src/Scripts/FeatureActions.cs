@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -12,6 +14,8 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// <summary>Takes the steps of a life that rewrite values, prepare a retirement or spend the write budget.</summary>
 internal sealed class FeatureActions(StepContext step)
 {
+    public const string Endless = "the rewrite does not finish";
+
     /// <summary>A node may keep this many snapshots, and each may need the old key.</summary>
     private const int KeptSnapshots = 3;
 
@@ -21,7 +25,7 @@ internal sealed class FeatureActions(StepContext step)
     public Task RewriteAsync(ScriptedNode node) => step.WaitAsync(async () =>
         Accept(node, await step.Scripted.Operations(node).RewriteAsync(rate: 0, step.Timeout, step.Stop))
             ? null
-            : "the rewrite does not finish");
+            : Endless);
 
     /// <summary>
     /// Finds the middle on the disk, since a call may return only at its end. A rewrite that is over at once has none.
@@ -35,7 +39,8 @@ internal sealed class FeatureActions(StepContext step)
         var answer = StepContext.AnswerAsync(call);
         await step.WaitAsync(async () =>
         {
-            var isOver = answer.IsCompleted && !(call.IsCompletedSuccessfully && await call is { Finished: false, Error: "" });
+            var isOver = answer.IsCompleted
+                && !(call.IsCompletedSuccessfully && await call is { Finished: false, Error: "" });
             image = await DiskCopies.CopyAsync(node.Node, image, step.Stop);
             return isOver || CountOld(image) < before ? null : "the rewrite does not begin";
         });
@@ -63,12 +68,14 @@ internal sealed class FeatureActions(StepContext step)
         }
     }
 
-    public Task OverwriteAsync()
+    public Task OverwriteAsync(int size)
     {
+        var value = Enumerable.Range(0, (size / SHA256.HashSizeInBytes) + 1)
+            .SelectMany(at => SHA256.HashData(Encoding.ASCII.GetBytes($"{step.Life.Depth} {at}")));
         var request = new RawPutRequest
         {
             Key = ByteString.CopyFromUtf8("overwritten"),
-            Value = ByteString.CopyFromUtf8($"step {step.Life.Depth}"),
+            Value = ByteString.CopyFrom(value.Take(size).ToArray()),
         };
         return step.Leader.Ports[0].CallAsync("/RawKV/RawPut", request, RawPutResponse.Parser, step.Timeout, step.Stop);
     }

@@ -13,8 +13,14 @@ internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
 
     public void Check()
     {
-        if (!step.CanServe || step.IsStalled || step.Life.IsDamagedUnless(KeepsClaims)
+        if (!step.CanServe || step.Life.IsDamagedUnless(KeepsClaims)
             || !step.Life.ListPrefixes().Exists(life => IsKeyOperation(life.Step.Action)))
+            return;
+
+        // A rewrite that meets a damaged row must say so, and not try for ever.
+        if (step.State.DamagedUnder is not null && step.Outcome[LifeOutcome.Stuck].Contains(FeatureActions.Endless))
+            step.Outcome.Add(LifeOutcome.Violations, LifeViolations.NotServing);
+        if (step.IsStalled)
             return;
         foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsMember))
         {
@@ -27,7 +33,7 @@ internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
                 Add(finding.Kind, finding.Message, finding.File!);
             if (isRewritten && node == step.Subject && step.State.DamagedUnder is { } key
                 && key != disk.Sidecar?.ActiveStorage)
-                Add(LifeViolations.DamageUnreported, $"{node.Id} finished its rewrite", $"a row under key {key} is damaged");
+                Add(LifeViolations.DamageUnreported, node.Id, $"it finished, but a row under key {key} is damaged");
             if (node.IsRunning && KeepsRows() && step.State.Parent is { } before
                 && disk.Versions.ListChangesSince(Decode(before.Images[at]).Versions).FirstOrDefault() is { } change)
                 Add(LifeViolations.RowChanged, $"the store of {node.Id}", change);
@@ -42,7 +48,7 @@ internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
             or KeyCall { Verb: KeyVerb.Rewrap or KeyVerb.RetireStorage or KeyVerb.RetireRaft },
     };
 
-    /// <summary>A wrong call or a planted row excuses no claim. Other damage may have put back an older state.</summary>
+    /// <summary>A wrong call or a planted row excuses no claim. Other damage may put back an older state.</summary>
     private bool KeepsClaims(Life fault) =>
         step.State.At(fault.Depth).IsRepelled || fault.Step is { Action: KeyCall } or { Edit.PlantsRows: true };
 

@@ -46,7 +46,7 @@ internal sealed class StepInterpreter(StepContext step)
         FeatureStep.BeginRewrite => _features.BeginRewriteAsync(),
         FeatureStep.ResumeRewrite resume => _features.ResumeRewriteAsync(resume.Inner),
         FeatureStep.InterruptRewrite interrupt => _features.InterruptRewriteAsync(interrupt.Meanwhile),
-        FeatureStep.Overwrite => _features.OverwriteAsync(),
+        FeatureStep.Overwrite overwrite => _features.OverwriteAsync(overwrite.Size),
         FeatureStep.Prepared prepared => _features.RetireAsync(prepared.Retirement),
         FeatureStep.Spend => _features.SpendAsync(),
         FeatureStep.Resync => new ToolActions(step).ResyncAsync(),

@@ -109,6 +109,7 @@ internal sealed class ToolActions(StepContext step)
         return (result, await copy.ReadSidecarAsync(step.Stop));
     }
 
-    private ReadOnlyMemory<byte> ChooseKek(LifeState state) => DecodedDisk.ReadSidecar(step.State.Images[0])?.Keys.Values
-        .Any(key => state.Audit.FindKek(key.Wrapped) == 1) == true ? step.Cluster.NextKek : state.Keys.Kek;
+    private ReadOnlyMemory<byte> ChooseKek(LifeState state) =>
+        DecodedDisk.ReadSidecar(step.State.Images[0])?.Keys.Values
+            .Any(key => state.Audit.FindKek(key.Wrapped) == 1) == true ? step.Cluster.NextKek : state.Keys.Kek;
 }

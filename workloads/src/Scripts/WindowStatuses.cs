@@ -6,7 +6,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
 
-/// <summary>Checks the replies to <c>GetSidecarState</c> that were asked for while a logged rotation was held.</summary>
+/// <summary>Checks the replies to the calls of <c>GetSidecarState</c> that met a held rotation.</summary>
 internal sealed class WindowStatuses(StepContext step, ClusterStep.Window window)
 {
     private readonly ConcurrentQueue<SidecarStateReport> _replies = new();
@@ -27,7 +27,7 @@ internal sealed class WindowStatuses(StepContext step, ClusterStep.Window window
     public async Task AskAsync(EncryptionAdmin admin, TimeSpan timeout) =>
         _replies.Enqueue(await admin.GetSidecarStateAsync(timeout, step.Stop));
 
-    /// <summary>Must come before any other rotation. A new leader may have dropped the entry, which proves nothing.</summary>
+    /// <summary>Must precede any other rotation. If a new leader has dropped the entry, nothing is checked.</summary>
     public async Task CheckAsync(ScriptedNode leader)
     {
         if (_index is not { } index || window.Operation is not KeyCall { Key: { } key, IsOfRaft: var isRaft }

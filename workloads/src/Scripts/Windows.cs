@@ -153,7 +153,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     private async Task ReelectAsync(ScriptedNode leader)
     {
         await step.WaitAsync(async () =>
-            await new LoggedKeyChanges(step, leader).FindNewAsync() is null ? "the leader does not log the call" : null);
+            await new LoggedKeyChanges(step, leader).FindNewAsync() is null ? "the call is not logged" : null);
         await _voters.RestartAsync(leader);
         await _voters.LeadAsync(leader);
         await Task.Delay(Period, TimeProvider.System, step.Stop);

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Workloads.Tampering;
 
-/// <summary>Writes rows into the default group's store of a disk image, which is Pebble or SQLite.</summary>
+/// <summary>Writes rows into one group's store of a disk image, which is Pebble or SQLite.</summary>
 internal static class StoreEdits
 {
     /// <summary>Pebble replays this log last, and its rows win, since a life's store never gets that far.</summary>
@@ -16,10 +16,11 @@ internal static class StoreEdits
 
     /// <summary>Returns null if the image has no store.</summary>
     /// <param name="rows">Together under 32 KB, which is one block of a log. A null value deletes the row.</param>
-    public static DiskImage? Put(DiskImage image, IReadOnlyList<(byte[] Key, byte[]? Value)> rows)
+    public static DiskImage? Put(DiskImage image, IReadOnlyList<(byte[] Key, byte[]? Value)> rows, ulong group = 1)
     {
         var store = image.Files
-            .Where(file => Places.Of(file.Path) == Place.Store && Places.GroupOf(file.Path) is null or 1).ToList();
+            .Where(file => Places.Of(file.Path) == Place.Store && (Places.GroupOf(file.Path) ?? 1) == group)
+            .ToList();
         if (store.Find(file => file.ReadContent().Span.StartsWith("SQLite format 3"u8)) is { } database)
         {
             var journal = store.Find(file => file.Path == database.Path + SqliteFile.Journal);

@@ -21,7 +21,7 @@ internal sealed class LiveFeatureTests
         using var disks = TemporaryFolder.Create("lives");
         var features = new FeatureLives(new() { Expected = Feature.All });
         var left = new ConcurrentQueue<GuardCase>(
-            features.Cases.Concat(GuardTable.Cases.Where(one => one.Family == "kinds")));
+            features.Cases.Concat(GuardTable.Cases.Where(one => one.Life.Has("fill all"))));
         var steps = new ConcurrentQueue<(Life Life, LifeOutcome Outcome)>();
 
         await Task.WhenAll(Enumerable.Range(1, 2 * Environment.ProcessorCount).Select(async lane =>

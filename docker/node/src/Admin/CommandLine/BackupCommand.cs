@@ -11,7 +11,16 @@ internal static class BackupCommand
     {
         var directory = context.Text("dir");
         var sidecar = context.TextOr("encryptionSidecarPath", Path.Combine(directory, "keys.json"));
-        var report = new BackupVerification(directory, sidecar, context.KekIfAny).Run();
+        var groups = Directory.Exists(directory) ? Directory.GetDirectories(directory, "group-*") : [];
+        var report = groups.DefaultIfEmpty(directory)
+            .Select(group => new BackupVerification(group, sidecar, context.KekIfAny).Run())
+            .Aggregate((all, one) => all with
+            {
+                SealedValues = all.SealedValues + one.SealedValues,
+                ClearValues = all.ClearValues + one.ClearValues,
+                SealedLogEntries = all.SealedLogEntries + one.SealedLogEntries,
+                Snapshots = all.Snapshots + one.Snapshots,
+            });
         return context.WriteAsync(report.IsEncrypted
             ? $"backup ok keys={report.Keys} sealed_values={report.SealedValues} clear_values={report.ClearValues} sealed_log_entries={report.SealedLogEntries} snapshots={report.Snapshots}"
             : "backup ok: never encrypted");
