@@ -28,6 +28,17 @@ internal sealed class LifeEvidenceTests
     }
 
     [Test]
+    public void A_proof_in_the_suites_own_words_is_not_hidden()
+    {
+        const string Proof = @"n1 finished its rewrite, but a row of !hs|fld|\x00\x00\x00\x06fillerf0 is in cleartext";
+        var evidence = new LifeEvidence();
+
+        evidence.AddProof(Proof, "fsm.db");
+
+        Assert.That(evidence.Lines, Is.EqualTo([$"{Proof}: fsm.db"]));
+    }
+
+    [Test]
     public void An_ordinary_error_is_shown_whole_and_once()
     {
         var evidence = new LifeEvidence();
