@@ -56,18 +56,24 @@ internal sealed class SpliceAndSwapTests
         foreach (var (place, harm) in splices.Where(one => IsNew(trials[$"{one.Item1.Life}"], one.Item2)))
         {
             var disguise = harm == Starvation ? Disguise.Starved : random.Pick(Enum.GetValues<Disguise>());
-            var spliced = place.Life.ListPrefixes().SkipLast(1).SelectMany(life => trials[$"{life}"])
-                .Concat(Enumerable.Range(0, Trials).Select(count => new LifeTrial(
-                    place.Life,
-                    place.Base,
-                    count > 0 && disguise == Disguise.OnlyOnce ? place.Candidate : Spoil(place, harm, disguise),
-                    count == 0 ? TrialKind.First : TrialKind.Replay)))
-                .ToList();
-            if (FindPass(spliced, proof) is { } path)
+            if (FindPass(Splice(trials, place, harm, disguise), proof) is { } path)
                 passed.Add($"{path}: {harm}, {disguise}, after {place.Life}");
         }
 
         Assert.That(passed, Is.Empty, $"{passed.Count} passed:\n{string.Join('\n', passed.Take(12))}");
+    }
+
+    [TestCase("lone, bootstrap, rotate-raft, restart", Crash)]
+    [TestCase(
+        "lone, bootstrap, enable-storage, enable-raft, write, stop, start, read 2 held call rotate-raft, write",
+        Starvation)]
+    public void Neither_an_exit_of_the_base_nor_a_fork_hides_harm(string life, string harm)
+    {
+        var trials = Read("checks-key-id-4").ToLookup(trial => $"{trial.Life}", StringComparer.Ordinal);
+
+        var spliced = Splice(trials, trials[life].First(), harm, harm == Crash ? Disguise.OnlyOnce : Disguise.Starved);
+
+        Assert.That(FindPass(spliced, Shipped), Is.Null);
     }
 
     [Test]
@@ -97,6 +103,18 @@ internal sealed class SpliceAndSwapTests
             && one.Life.ListFaults().TrueForAll(fault => fault.Step.Edit?.Causes != harm),
     });
 
+    /// <summary>Returns the trials of the steps before a place, and harmful ones for the place itself.</summary>
+    private static List<LifeTrial> Splice(
+        ILookup<string, LifeTrial> trials, LifeTrial place, string harm, Disguise disguise) =>
+    [
+        .. place.Life.ListPrefixes().SkipLast(1).SelectMany(life => trials[$"{life}"]),
+        .. Enumerable.Range(0, Trials).Select(count => new LifeTrial(
+            place.Life,
+            place.Base,
+            count > 0 && disguise == Disguise.OnlyOnce ? place.Candidate : Spoil(place, harm, disguise),
+            count == 0 ? TrialKind.First : TrialKind.Replay)),
+    ];
+
     private static LifeOutcome Spoil(LifeTrial place, string harm, Disguise disguise)
     {
         var outcome = harm switch
@@ -110,8 +128,9 @@ internal sealed class SpliceAndSwapTests
         };
         outcome.IsStarved = disguise == Disguise.Starved;
 
-        // A starved read proves something only by its error.
-        if (harm == LifeViolations.Unreadable && disguise is Disguise.Starved or Disguise.MissedAim)
+        // A read of a starved or stalled node proves something only by its error.
+        if (harm == LifeViolations.Unreadable
+            && (disguise is Disguise.Starved or Disguise.MissedAim || outcome[LifeOutcome.Stuck].Count > 0))
             outcome.Add(LifeOutcome.Reads, "RawGet fails: encrypted value failed integrity check");
         return outcome.Add(LifeOutcome.Missed, disguise == Disguise.MissedAim ? ["nothing was held"] : []);
     }

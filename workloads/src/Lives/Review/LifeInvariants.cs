@@ -46,7 +46,7 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
     /// <summary>If both builds exit and only the text differs, that is a rewording. A new crash is not.</summary>
     private static bool IsInBase(LifeChange change, LifeTrial trial) => trial.Base is { } old && (change.IsIn(old)
         || (change.IsExit && StepCourse.ListHarms(old).Contains(change.Subject, StringComparer.Ordinal)
-            && (old.HasCrashed || !trial.Candidate.HasCrashed)));
+            && (old.HasCrashed || !change.Trial.Candidate.HasCrashed)));
 
     /// <summary>Checks whether a violation rests only on requests that were not served, which prove nothing.</summary>
     private static bool IsSilence(LifeChange change, LifeOutcome side) => change.Subject switch

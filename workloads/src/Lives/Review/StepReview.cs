@@ -44,7 +44,7 @@ internal sealed record StepReview
         if (plain is [var first, ..] && aimed is [])
         {
             review = review with { IsForked = true, IsCompared = false, Missed = first.Missed };
-            return before.IsForked ? review : review with { Findings = [.. CountVoid(step, plain)] };
+            return review with { Findings = [.. CountVoid(step, plain, before.IsForked)] };
         }
 
         if (before.IsForked)
@@ -86,12 +86,16 @@ internal sealed record StepReview
 
     /// <summary>
     /// Rules on a step whose trials were all void. A starved step is yet to be tested. Otherwise it counts only if the
-    /// candidate alone keeps missing its aim, which may be approved if the candidate serves meanwhile.
+    /// candidate alone keeps missing its aim, which may be approved if the candidate serves meanwhile. After a fork,
+    /// the base is no reference.
     /// </summary>
-    private static IEnumerable<LifeFinding> CountVoid(LifeRecord step, List<LifeTrial> trials)
+    private static IEnumerable<LifeFinding> CountVoid(LifeRecord step, List<LifeTrial> trials, bool isForked)
     {
-        var (last, isOwn) = (trials[^1], trials.TrueForAll(one => one.Candidate.IsVoid && !one.Base!.IsVoid));
-        var isStarved = trials.Exists(one => one.Differs && (one.Candidate.IsStarved || one.Base!.IsStarved));
+        var last = trials[^1];
+        var isOwn = !isForked && trials.TrueForAll(one => one.Candidate.IsVoid && !one.Base!.IsVoid);
+        var isStarved = isForked
+            ? trials.TrueForAll(one => one.Differs && one.Candidate.IsStarved)
+            : trials.Exists(one => one.Differs && (one.Candidate.IsStarved || one.Base!.IsStarved));
         if (step.CleanTrials > 0 || !(isOwn || isStarved))
             yield break;
         var serves = !isStarved && last.Candidate[LifeOutcome.Violations].Count == 0;
