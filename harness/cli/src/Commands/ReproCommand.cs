@@ -193,7 +193,8 @@ internal sealed class ReproCommand
         var old = name is null
             ? null
             : new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
-        var build = new Reproducer(template, _setup.Read(parsed), output)
+        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, template.Store, output, stop);
+        var build = new Reproducer(template, _setup.Read(parsed), queue, output)
         {
             Repeat = parsed.GetValue(_repeat),
             IsInProof = old is not null,
@@ -211,10 +212,10 @@ internal sealed class ReproCommand
         {
             BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, stop)),
         };
-        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, template.Store, output, stop);
         var proof = new FixProof(session, build, build with { Template = build.Old!, Old = null }, stop)
         {
             Compare = new ProofComparison(request, known, template.Store, queue, output).RunAsync,
+            LeavesRoom = (request with { Duration = ProofPlan.ComparisonTime }).LeavesRoom,
             Project = ProjectOptions.FindSource(parsed) is null ? null
                 : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
                 : [],

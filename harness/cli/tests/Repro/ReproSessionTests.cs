@@ -115,6 +115,31 @@ internal sealed class ReproSessionTests
         Assert.That(parts[1], Does.StartWith("start-guards (no kill"));
     }
 
+    [TestCase(Verdict.Invalid, "something else broke")]
+    [TestCase(Verdict.Valid, "interrupted")]
+    public async Task A_failed_scenario_or_a_signal_ends_the_comparison_for_good(Verdict scenarios, string text)
+    {
+        await using var output = new StringWriter();
+        using var signal = new CancellationTokenSource();
+        var (build, comparisons) = (new Build("", scenarios), 0);
+        var session = new ReproSession(build, output, signal.Token) { Known = Shipped };
+        var proof = new FixProof(session, build, new Build("U-70", scenarios), signal.Token)
+        {
+            Compare = async (_, _, end) =>
+            {
+                comparisons++;
+                await (scenarios == Verdict.Valid ? signal.CancelAsync() : Task.CompletedTask);
+                await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                return Equal with { Doubts = ["it was interrupted"] };
+            },
+        };
+
+        var verdict = await proof.RunAsync(Find("U-70"));
+
+        Assert.That((verdict, comparisons), Is.EqualTo((scenarios == Verdict.Valid ? Verdict.Unknown : scenarios, 1)));
+        Assert.That($"{output}".ReplaceLineEndings(" ").Split("NOT PROVEN")[1], Does.Contain(text));
+    }
+
     [Test]
     public async Task Bugs_with_one_root_are_proved_together()
     {

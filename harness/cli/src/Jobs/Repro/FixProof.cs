@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Projects;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
@@ -23,6 +25,9 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     /// project.
     /// </summary>
     public string[]? Project { get; init; }
+
+    /// <summary>Whether the scenarios may run beside the comparison, and not only after it.</summary>
+    public bool LeavesRoom { get; init; } = true;
 
     private KnownIssueChoice Known => session.Known;
 
@@ -76,34 +81,67 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         return await CheckRestAsync(gone, plan);
     }
 
-    /// <summary>Compares the builds and runs the scenarios, until something fails that no approval can allow.</summary>
     private async Task<Verdict> CheckRestAsync(List<KnownIssue> gone, ProofPlan plan)
     {
-        var report = await Compare(plan.Protocols, gone, stop);
-        if (report is { Verdict: Verdict.Unknown, HasUnconfirmed: false })
+        var (report, results) = await RunStepsAsync(gone, plan);
+        var failure = results.Values.FirstOrDefault(one => one.Verdict == Verdict.Invalid);
+        if (failure is null && report is { Verdict: Verdict.Unknown, HasUnconfirmed: false }
+            && !stop.IsCancellationRequested)
         {
             session.Print("The comparison has no result. Load can explain that, so it runs again.");
             report = await Compare(plan.Protocols, gone, stop);
         }
 
-        if (report.FindBroken() is { } broken)
+        if (report?.FindBroken() is { } broken)
             return Reject(gone[0], new(Verdict.Invalid, broken.Cause));
+        if (failure is not null || report is null)
+            return Reject(gone[0], failure ?? new(Verdict.Unknown, "it was interrupted during the comparison"));
         if (ListOtherFixes(report, gone) is [_, ..] others)
             session.Print($"The new build also seems to fix {string.Join(", ", others)}. Prove each with repro.");
         var rest = report with { Differences = [] };
-        var worst = new ReproResult(rest.Verdict, rest.Describe());
-        var results = new OrderedDictionary<string, ReproResult>(StringComparer.Ordinal);
-
-        // A step without a result must not keep a later one from finding a violation.
-        foreach (var scenario in plan.Scenarios.TakeWhile(_ => worst.Verdict != Verdict.Invalid))
-        {
-            var result = results[scenario] = await build.RunWithoutAsync(scenario, gone, stop);
-            worst = result.Verdict > worst.Verdict ? result : worst;
-        }
-
+        var worst = results.Values.Prepend(new(rest.Verdict, rest.Describe())).MaxBy(one => one.Verdict)!;
         if (worst.Verdict != Verdict.Invalid && report.Verdict == Verdict.Invalid)
             return AskForReview(gone[0], report, worst);
         return worst.Verdict == Verdict.Valid ? Accept(gone, results) : Reject(gone[0], worst);
+    }
+
+    /// <summary>
+    /// Compares the builds and runs the scenarios side by side, until something fails that no approval can allow. A
+    /// step that has not ended has no result.
+    /// </summary>
+    private async Task<(TwinReport? Report, OrderedDictionary<string, ReproResult> Scenarios)> RunStepsAsync(
+        List<KnownIssue> gone, ProofPlan plan)
+    {
+        using var failed = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var work = new WorkGroup(failed.Token);
+        var ended = new ConcurrentDictionary<string, ReproResult>(StringComparer.Ordinal);
+        TwinReport? report = null;
+        var comparison = work.Start(CompareAsync);
+        foreach (var scenario in plan.Scenarios)
+            _ = work.Start(() => RunScenarioAsync(scenario));
+        await comparison;
+        await using (session.StartHeartbeat(() => $"still running {ListOpen()}"))
+            await work.TryWaitAsync();
+        var open = new ReproResult(Verdict.Unknown, $"it was interrupted before the end of {ListOpen()}");
+        var results = plan.Scenarios.Select(name => KeyValuePair.Create(name, ended.GetValueOrDefault(name, open)));
+        return (report, new(results, StringComparer.Ordinal));
+
+        string ListOpen() => string.Join(", ", plan.Scenarios.Where(name => !ended.ContainsKey(name)));
+
+        async Task CompareAsync()
+        {
+            report = await Compare(plan.Protocols, gone, work.End);
+            if (report.FindBroken() is not null)
+                await failed.CancelAsync();
+        }
+
+        async Task RunScenarioAsync(string scenario)
+        {
+            await (LeavesRoom ? Task.CompletedTask : comparison);
+            var result = ended[scenario] = await build.RunWithoutAsync(scenario, gone, work.End);
+            if (result.Verdict == Verdict.Invalid)
+                await failed.CancelAsync();
+        }
     }
 
     private static IEnumerable<string> ListSteps(ProofPlan plan)
@@ -116,7 +154,7 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         if (plan.Scenarios is [])
             yield break;
         yield return $"Run {string.Join(", ", plan.Scenarios)} on the new build, without avoiding the bug "
-            + $"({ReproSession.Round(plan.ScenarioTime)})."
+            + $"({ReproSession.Round(plan.ScenarioTime)} in all; side by side with the rest if there is room)."
             + (plan.LeftOut > 0 ? $" The gate runs {plan.LeftOut} more that its workaround altered." : "");
     }
 

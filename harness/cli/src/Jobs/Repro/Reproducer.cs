@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -13,13 +14,15 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
 /// <summary>Reproduces known bugs on running clusters.</summary>
 /// <param name="Template">The build, known issues and store. Only the seed of its plan is used.</param>
-internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, TextWriter Output) : IReproducer
+internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, WorkQueue Queue, TextWriter Output)
+    : IReproducer
 {
     private const int MaxCauses = 3;
 
@@ -88,20 +91,20 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         // The other bugs of this scenario stay avoided, or they could end it before it has tested the fix.
         var setup = Setup.Avoiding(known.FindAvoidances(Template.Subject, scenario: null));
         var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
-        using var heartbeat = Announce(scenario);
-        var run = await LaunchAsync(plan, known, known, stop);
+        var run = await LaunchAsync(plan, known, known, WorkKind.Run, stop);
         if (ProofRetry.IsDue(Decide(run.Verdict)))
         {
-            await SetAsideAsync(run, stop);
-            run = await LaunchAsync(plan, known, known, stop);
+            await SetAsideAsync(run, scenario, stop);
+            run = await LaunchAsync(plan, known, known, WorkKind.Alone, stop);
         }
 
         if (!Passes(Decide(run.Verdict)) && await FindFailureAsync(run, plan, scenario, gone, stop) is { } failure)
             return failure;
         foreach (var cause in Decide(run.Verdict).KnownCauses)
-            await Output.WriteLineAsync($"  {ErrorLine.Of($"{IssueReference.Parse(cause.Known!).Id}: {cause.What}")}");
+            Note(scenario, $"{IssueReference.Parse(cause.Known!).Id}: {cause.What}");
         foreach (var gap in known.Of(run.Verdict) == Verdict.Valid ? [] : new RunOverview(run.Verdict).Reasons)
-            await Output.WriteLineAsync($"  {ErrorLine.Of(gap.Text)}");
+            Note(scenario, gap.Text);
+        Note(scenario, "no new violation");
         RunStore.Discard(run.Folder);
         var skipped = ScenarioTally.ListSkipped(run.Verdict, PlanBuilder.ListFaults(plan.Steps));
         return new(Verdict.Valid, $"the scenario {scenario} has no violation")
@@ -129,12 +132,14 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         JudgedRun run, Plan plan, string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
     {
         var (overview, causes) = (new RunOverview(run.Verdict), Decide(run.Verdict).NewCauses);
+        if (Old is not null && causes is [var first, ..])
+            Note(scenario, $"{first.What}; the old build runs the same plan, with its workarounds");
         var blames = Old is null || causes.IsEmpty ? [] : await BlameAsync(run, plan, causes, gone, stop);
         var verdict = blames is [] ? overview.Outcome.Verdict : blames.Max(one => one.Verdict);
         if (blames is not [] && verdict == Verdict.Valid)
         {
             foreach (var line in blames.Select(one => one.Text).Append(await KeepAsync(run, stop)))
-                await Output.WriteLineAsync($"  {ErrorLine.Of(line)}");
+                Note(scenario, line);
             return null;
         }
 
@@ -161,9 +166,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         var old = this with { Template = Old! };
         var known = Known.WithFixed(Known.Dropped.Except(gone.Select(issue => issue.Id), StringComparer.Ordinal));
         var avoided = known.FindAvoidances(Old!.Subject, scenario: null);
-        using var heartbeat = old.Announce("the same plan with its workarounds");
         var before = await old.LaunchAsync(
-            plan with { Settings = plan.Settings with { Avoid = avoided } }, known, known, stop);
+            plan with { Settings = plan.Settings with { Avoid = avoided } }, known, known, WorkKind.Replay, stop);
         RunStore.Discard(before.Folder);
         var steps = plan.Steps.OfType<RolloutStep>().Select(step => step.Action);
         var skipped = ScenarioTally.ListSkipped(before.Verdict, PlanBuilder.ListFaults(plan.Steps).Concat(steps));
@@ -212,11 +216,11 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         {
             var plan = CreatePlan(number);
             var active = WithIssueActive(issue with { Nodes = [], Scenario = plan.Scenario?.Name });
-            var run = await LaunchAsync(plan, active, without, stop);
+            var run = await LaunchAsync(plan, active, without, WorkKind.Run, stop);
             if (RejectsFix(run) && tally.FindProof(run.Verdict) is null && ProofRetry.IsDue(Decide(run.Verdict)))
             {
-                await SetAsideAsync(run, stop);
-                run = await LaunchAsync(plan, active, without, stop);
+                await SetAsideAsync(run, issue.ReproducedBy!, stop);
+                run = await LaunchAsync(plan, active, without, WorkKind.Alone, stop);
             }
 
             var isTried = RejectsFix(run) && tally.FindProof(run.Verdict) is null;
@@ -250,15 +254,18 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     private bool RejectsFix(JudgedRun run) => IsInProof && !Template.IsBase && Known.Of(run.Verdict) == Verdict.Invalid;
 
     /// <summary>Says that a run is repeated, and keeps it if it has a violation.</summary>
-    private async Task SetAsideAsync(JudgedRun run, CancellationToken stop)
+    private async Task SetAsideAsync(JudgedRun run, string scenario, CancellationToken stop)
     {
         var why = Decide(run.Verdict).NewCauses is [var cause, ..] ? cause.What : "the run has no result";
-        await Output.WriteLineAsync($"  {ErrorLine.Of(why)}; load or an open bug can explain that, so it runs again");
+        Note(scenario, $"{why}; load or an open bug can explain that, so it runs again");
         if (Known.Of(run.Verdict) == Verdict.Invalid)
-            await Output.WriteLineAsync($"  {ErrorLine.Of(await KeepAsync(run, stop))}");
+            Note(scenario, await KeepAsync(run, stop));
         else
             RunStore.Discard(run.Folder);
     }
+
+    /// <summary>Scenarios run side by side, so each line names its own.</summary>
+    private void Note(string scenario, string text) => Output.WriteLine($"  {ErrorLine.Of($"{scenario}: {text}")}");
 
     /// <summary>
     /// Returns the known issues with <c>issue</c> active, even if marked as fixed. The list keeps its order, which sets
@@ -278,9 +285,16 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     }
 
     private Task<JudgedRun> LaunchAsync(
-        Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, CancellationToken stop)
+        Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, WorkKind line, CancellationToken stop)
     {
         var request = Template with { Plan = plan, KnownIssues = known, Subject = recorded.RecordIn(Template.Subject) };
-        return new RunLauncher(FaultCatalogue.All).RunAsync(request, RunPurpose.Trial, stop);
+
+        // One run keeps a Docker Engine busy.
+        var item = WorkItem.OfRun(plan, line) with
+        {
+            Pool = request.Subject.Driver == RunSubject.DockerDriver ? (Queue, 1) : null,
+        };
+        return Queue.RunAsync(
+            item, () => new RunLauncher(FaultCatalogue.All).RunAsync(request, RunPurpose.Trial, stop), stop);
     }
 }
