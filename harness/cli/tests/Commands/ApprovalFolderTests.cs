@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Jobs.Approvals;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tests.Repository;
@@ -38,6 +39,12 @@ internal sealed class ApprovalFolderTests : IDisposable
         Assert.That(text, Does.Contain("indexes are …"));
         Assert.That((await RunAsync("judge", result)).Code, Is.Not.EqualTo(ExitCode.Invalid));
     }
+
+    [TestCase("phase GBS", ExpectedResult = "with two Raft groups, after the bootstrap and the storage cutover")]
+    [TestCase("old store", ExpectedResult = "after \"restart with the store of an earlier step\"")]
+    [TestCase("phase N", ExpectedResult = "before the bootstrap")]
+    public string An_input_is_spelt_out(string item) =>
+        ApprovalWords.Explain(ApprovalLine.Create(Direction.Looser, "start", [item], "lone", "exits"), item);
 
     [Test]
     public async Task A_wrong_reply_needs_its_flag_and_its_file_says_that_it_is_wrong()

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Approvals;
 /// <summary>Puts an approval's direction, subject and items into plain words.</summary>
 internal static class ApprovalWords
 {
-    private const string Phase = "phase ";
+    private const string Phase = "phase ", After = "after ";
 
     /// <summary>What each field of a life's outcome is about.</summary>
     private static readonly Dictionary<string, string> Fields = new(StringComparer.Ordinal)
@@ -40,13 +40,19 @@ internal static class ApprovalWords
     public static string Summarize(ApprovalLine line, TwinDifference? seen)
     {
         var subject = NameSubject(line);
-        var where = line.Protocol is null && line.Items is [var only] ? $", {Explain(line, only)}" : "";
+        var where = line.Items switch
+        {
+            _ when line.Protocol is not null => "",
+            [var only] => $", {Explain(line, only)}",
+            var items => $", in {items.Length} cases",
+        };
         var summary = line.Direction switch
         {
             Direction.Looser => $"A guard is gone: {subject} is now accepted{where}.",
             Direction.Stricter => $"A new refusal: {subject} is now refused{where}.",
             Direction.Halts => $"A node now exits or stalls at {subject}{where}.",
-            Direction.Reworded => "An error message changes. The input is refused before and after.",
+            Direction.Reworded =>
+                $"An error message changes: {Explain(line, line.Items[0])}. The input is refused before and after.",
             _ when line.Protocol is not null => $"The result of {subject} changes.",
             _ when FindField(line.Items[0]) is { } field =>
                 $"A change in {field}{(line.Subject is "" ? "" : $", after {subject}")}.",
@@ -107,9 +113,16 @@ internal static class ApprovalWords
         if (FindField(item) is { } field)
             return $"in {field}: {item.Split(' ', 2)[1]}";
         var isPhase = item.Split(", ").ToLookup(part => part.StartsWith(Phase, StringComparison.Ordinal));
-        var phases = isPhase[true].SelectMany(part => part[Phase.Length..]).Select(Phases.GetValueOrDefault);
-        var steps = string.Join(" and ", isPhase[false].Select(part => $"\"{DescribeStep(part)}\""));
-        return string.Join(", ", phases.Append(steps is "" ? null : $"after {steps}").OfType<string>());
+        var isPast = isPhase[true].SelectMany(part => part[Phase.Length..]).Select(Phases.GetValueOrDefault)
+            .OfType<string>().Concat(isPhase[false].Select(part => $"{After}\"{DescribeStep(part)}\""))
+            .ToLookup(words => words.StartsWith(After, StringComparison.Ordinal));
+        string[] past = isPast[true].Select(words => words[After.Length..]).ToArray() switch
+        {
+            [] => [],
+            [var only] => [After + only],
+            [.. var first, var last] => [$"{After}{string.Join(", ", first)} and {last}"],
+        };
+        return string.Join(", ", isPast[false].Concat(past));
     }
 
     private static string NameJudge(ApprovalLine line, TwinDifference? seen) => line.Subject.Split(' ')[0] switch
@@ -157,7 +170,9 @@ internal static class ApprovalWords
     {
         try
         {
-            return LifeSteps.Find(name).Meaning;
+            // An item does not name the step whose files are put back.
+            var words = LifeSteps.Find(name).Meaning;
+            return words.EndsWith(" of step", StringComparison.Ordinal) ? $"{words[..^4]}an earlier step" : words;
         }
         catch (FormatException)
         {
