@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 /// </summary>
 internal static class FormatSection
 {
+    /// <summary>The list that the project file of <c>init</c> names.</summary>
+    public const string FileName = "jepsen-formats.json";
+
     public const string Title = "If these new formats are intended, add their lines to the file of --formats";
 
     public static List<string> Lines(RunVerdict verdict) =>

@@ -76,8 +76,9 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             ComparisonFile.WriteAll(folder.Root, done);
             await output.WriteLineAsync(PrintableText.Of($"{plan.Id}: {comparison.Reason}"));
             var news = comparison.Causes.RemoveAll(cause => cause is { Known: not null, Verdict: Verdict.Valid });
+            var table = comparison.Verdict == Verdict.Valid ? context.Details : output;
             foreach (var line in SeriesText.List(comparison with { Causes = news }))
-                await output.WriteLineAsync(line);
+                await table.WriteLineAsync(line);
         }
     }
 

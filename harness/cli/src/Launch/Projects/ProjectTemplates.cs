@@ -1,11 +1,12 @@
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
 /// <summary>The project file that the <c>init</c> command writes.</summary>
 internal static class ProjectTemplates
 {
-    public const string FormatsFile = "jepsen-formats.json";
+    public const string FormatsFile = FormatSection.FileName;
 
     private const string ApprovedChanges = "jepsen-approved-changes";
 

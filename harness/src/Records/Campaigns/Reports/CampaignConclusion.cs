@@ -15,6 +15,9 @@ internal static class CampaignConclusion
     private const int MaxLines = 30;
     private const int MaxNames = 6;
 
+    /// <summary>A passing pull request leaves room in its 30 lines for those that it printed at its start.</summary>
+    private const int MaxPassingLines = 18;
+
     /// <summary>The problems that are named even if the first one's details have filled the screen.</summary>
     private const int MinTitles = 4;
 
@@ -43,15 +46,19 @@ internal static class CampaignConclusion
             document.Headline,
         ];
 
-        // Where a failure leaves too little room, the notes go first, and then its evidence.
-        var (all, isRed) = (document.Problems, result.Verdict == Verdict.Invalid);
+        var isPassingChange = result.Verdict == Verdict.Valid && document.IsAboutChange;
+        var (all, max) = (document.Problems, isPassingChange ? MaxPassingLines : MaxLines);
+
+        // If there is too little room, the notes are dropped first, and then the evidence.
         var bare = all.ConvertAll(item => item with { Evidence = [], Notes = [], Symptoms = [], Remedy = null });
         List<string>[] screens = [Lay(all, [.. notes, .. end]), Lay(all, end), Lay(bare, end)];
-        var lines = isRed ? Array.Find(screens, one => one.Count <= MaxLines) ?? screens[^1] : screens[0];
+        var lines = isPassingChange || result.Verdict == Verdict.Invalid
+            ? Array.Find(screens, one => one.Count <= max) ?? screens[^1]
+            : screens[0];
         return string.Concat(lines.Select(line => $"{line}\n"));
 
-        static List<string> Lay(List<ReportItem> problems, List<string> rest) =>
-            [.. ListProblems(problems, MaxLines - Fit(rest).Count), .. Fit(rest)];
+        List<string> Lay(List<ReportItem> problems, List<string> rest) =>
+            [.. ListProblems(problems, max - Fit(rest).Count), .. Fit(rest)];
     }
 
     private static List<string> Fit(IEnumerable<string> lines) =>
@@ -129,8 +136,6 @@ internal static class CampaignConclusion
             yield return $"   {item.Name}: {item.Why}";
         if (GapText.Remedy(result.Campaign, gaps) is { } remedy)
             yield return remedy;
-        if (GapText.MissingRuns(result) is { } missing)
-            yield return missing;
     }
 
     private static List<string> Shorten(List<string> items, int max) =>

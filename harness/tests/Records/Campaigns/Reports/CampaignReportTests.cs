@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Xml.Linq;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -96,9 +97,54 @@ internal sealed class CampaignReportTests
 
     [TestCase(Verdict.Valid, ExpectedResult = null)]
     [TestCase(Verdict.Invalid, ExpectedResult = "elastickv-jepsen explain store/reset")]
-    [TestCase(null, ExpectedResult = "elastickv-jepsen scenario reset --seed 7")]
+    [TestCase(Verdict.Unknown, ExpectedResult = "elastickv-jepsen scenario reset --seed 7")]
+    [TestCase(null, ExpectedResult = "elastickv-jepsen doctor")]
     public string? The_next_step_follows_from_the_worst_finding(Verdict? verdict) => new CampaignDocument(
         new(new Campaign("nightly", IsComplete: false, [Bad]), [CampaignSample.Outcome(Bad, verdict)])).Next?.Command;
+
+    [Test]
+    public void A_passing_pull_request_ends_in_at_most_18_lines_however_many_warnings_it_has()
+    {
+        var runs = Enumerable.Range(0, 40).Select(number => CampaignSample.Run($"s{number}")).ToList();
+        var outcomes = runs.Select(run => CampaignSample.Outcome(run, Verdict.Invalid) with
+        {
+            Judgement = CampaignSample.Judgement(Verdict.Invalid, mechanism: $"bug-{run.Name}") with
+            {
+                SeenOnce = new(["U-08"], Accepted: true),
+            },
+        });
+        var result = new CampaignResult(new Campaign("pull-request", IsComplete: false, [.. runs]), [.. outcomes]);
+
+        var lines = CampaignConclusion.Of(result, "folder").TrimEnd().Split('\n');
+
+        Assert.That(lines, Has.Length.AtMost(18).And.Some.StartsWith("Warning: "));
+        Assert.That(lines[^1], Does.StartWith("VALID"));
+    }
+
+    [Test]
+    public void A_new_format_leads_to_the_command_that_describes_it()
+    {
+        var run = CampaignSample.Outcome(Bad, Verdict.Unknown);
+        var check = run.Judgement!.Results[0];
+        var row = check.Findings[0] with { Addition = new(Topic.Row, ["!new|"]) { Is = InventoryLine.Replicated } };
+        run = run with { Judgement = new([check with { Findings = [row] }]) };
+
+        Assert.That(
+            new CampaignDocument(new(new Campaign("nightly", IsComplete: false, [Bad]), [run])).Next?.Command,
+            Is.EqualTo("elastickv-jepsen formats store/reset --add-to jepsen-formats.json"));
+    }
+
+    [Test]
+    public void A_missing_shard_leads_to_running_it()
+    {
+        var result = new CampaignResult(
+            new Campaign("nightly", IsComplete: false, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])
+        {
+            Incomplete = ["shard 2/2 is missing"],
+        };
+
+        Assert.That(new CampaignDocument(result).Next?.Text, Does.Contain("shards again"));
+    }
 
     [Test]
     public void An_unlisted_error_leads_to_the_command_that_accepts_it()

@@ -34,6 +34,8 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
     /// <summary>Whether the report covers release readiness rather than only new findings.</summary>
     public bool IsAboutRelease => CampaignQuestion.Of(Campaign) == CampaignQuestion.Release;
 
+    public bool IsAboutChange => CampaignQuestion.Of(Campaign) == CampaignQuestion.Change;
+
     public List<ReportItem> Problems { get; } = CampaignProblems.List(result);
 
     /// <summary>

@@ -35,8 +35,11 @@ internal static class CampaignProblems
             .. counts,
             .. promises,
             .. result.Undecided.Select(Describe),
-            .. result.Incomplete.Concat(UntestedFeatures.List(result))
-                .Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
+            .. result.Incomplete.Select(reason => ReportItem.Problem(Verdict.Unknown, reason) with
+            {
+                Next = new("Run the missing or unfinished shards again, and merge all of them.", null),
+            }),
+            .. UntestedFeatures.List(result).Select(reason => ReportItem.Problem(Verdict.Unknown, reason)),
         ];
         var bugs = Group([.. result.StageReports.SelectMany(stage => stage.Problems)], causes.Select(Describe))
             .Select(bug => NameChangedCode(bug, result.Find<PointsResult>()?.Points.Change));
@@ -133,7 +136,7 @@ internal static class CampaignProblems
             Files = run.Entry.Folder,
             Meaning = NameShard(run),
             Notes = [.. UnknownReason.FindAll(run.Outcome).Take(1).Select(reason => $"Next: {reason.Next}")],
-            Next = UnknownReason.FindAll(run.Outcome) is [var first, ..] ? new(first.Next, run.Run.Command) : null,
+            Next = NextStep.Choose(run),
             Command = run.Run.Command,
         };
 }

@@ -12,7 +12,7 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
     public static CampaignQuestion Release { get; } =
         new("Can this build be released?", "Passed, but not the release gate", "Do not release", "Do not release yet");
 
-    private static CampaignQuestion Change { get; } =
+    public static CampaignQuestion Change { get; } =
         new("Did this change break anything?", "No regression", "Tests failed", "Not decided");
 
     private static CampaignQuestion News { get; } = new("What is new?", "No new bug", "Tests failed", "Not decided");

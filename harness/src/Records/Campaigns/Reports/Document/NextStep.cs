@@ -20,11 +20,29 @@ internal static class NextStep
 
         if (result.Verdict == Verdict.Valid)
             return null;
-        var open = problems.Find(item => item.Label != CampaignProblems.Warning);
-        var text = GapText.MissingRuns(result)
-            ?? (open is null ? GapText.Remedy(result.Campaign, result.Gaps) : open.Next?.Text)
-            ?? "Run the check again, with more time or on a less busy machine.";
-        return new($"Nothing is proven against this build, but it has not passed. {text}", open?.Next?.Command);
+        if (result.IsFailure)
+        {
+            return new(
+                "No run could be carried out. If the error is your build's, fix it. Otherwise check the machine:",
+                "elastickv-jepsen doctor");
+        }
+
+        var next = ChooseWithoutResult(result, problems.FindAll(item => item.Label != CampaignProblems.Warning));
+        return next with { Text = $"Nothing is proven against this build, but it has not passed. {next.Text}" };
+    }
+
+    /// <summary>Advises on a run without a result; null if it names no reason.</summary>
+    public static Advice? Choose(CampaignOutcome run)
+    {
+        if (run is { Judgement: { } verdict, Entry.Folder: { } folder } && FormatSection.Lines(verdict) is not [])
+        {
+            return new(
+                "The disks hold a format that the suite does not know. If it is intended, describe it and commit "
+                    + "the file:",
+                ShellWords.Join(["elastickv-jepsen", "formats", folder, "--add-to", FormatSection.FileName]));
+        }
+
+        return UnknownReason.FindAll(run.Outcome) is [var first, ..] ? new(first.Next, run.Run.Command) : null;
     }
 
     /// <summary>Advises on a run's finding, by what the base or the last good build has shown.</summary>
@@ -56,5 +74,20 @@ internal static class NextStep
         return new(
             $"{age} File it, and then fix it or accept it with known-issue. For its bug report:",
             ShellWords.Join(["elastickv-jepsen", "explain", run]));
+    }
+
+    private static Advice ChooseWithoutResult(CampaignResult result, List<ReportItem> open)
+    {
+        if (GapText.MissingRuns(result) is { } missing)
+            return new(missing, null);
+        if (open is [{ Next: { } first }, ..])
+            return first;
+        if (open is [] && result.Campaign.Shard != Shard.Whole)
+            return new("Merge the shards, and follow the next step of that result.", null);
+        return new(
+            (open is [] ? GapText.Remedy(result.Campaign, result.Gaps) : null)
+                ?? "If time or load is the reason, run the check again with a larger --budget. "
+                + "Otherwise correct what the first reason names.",
+            null);
     }
 }
