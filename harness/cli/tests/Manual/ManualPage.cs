@@ -27,6 +27,7 @@ internal sealed class ManualPage(string name, string text)
         ".github/CONTRIBUTING.md",
         "harness/src/Clusters/Points/README.md",
         "harness/README.md",
+        "workloads/src/Requests/README.md",
         "harness/packaging/README.md",
         .. Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(Checkout.Root, file)).Order(StringComparer.Ordinal),

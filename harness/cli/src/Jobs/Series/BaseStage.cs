@@ -63,22 +63,22 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
 
         var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
         var limited = against with { Budget = context.Fit(against.Budget) };
-        using var comparer = new BuildComparer(limited, faults, context.Queue, output, context.Stop)
+        using var comparer = new BuildComparer(limited, faults, context.Queue, context.Details, context.Stop)
         {
             Jobs = order.Jobs,
         };
-        await output.WriteLineAsync();
+        await context.Details.WriteLineAsync();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt, [.. bugs[one.Id]])).ToList();
         await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))
         {
             done = done.Add(plan.Id, comparison);
             context.HasFailed |= comparison.Verdict == Verdict.Invalid;
             ComparisonFile.WriteAll(folder.Root, done);
-            await output.WriteLineAsync(PrintableText.Of($"{plan.Id}: {comparison.Reason}"));
+            var writer = comparison.Verdict == Verdict.Valid ? context.Details : output;
+            await writer.WriteLineAsync(PrintableText.Of($"{plan.Id}: {comparison.Reason}"));
             var news = comparison.Causes.RemoveAll(cause => cause is { Known: not null, Verdict: Verdict.Valid });
-            var table = comparison.Verdict == Verdict.Valid ? context.Details : output;
             foreach (var line in SeriesText.List(comparison with { Causes = news }))
-                await table.WriteLineAsync(line);
+                await writer.WriteLineAsync(line);
         }
     }
 
