@@ -101,7 +101,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
             + $"kinds of step{(guards is [] ? "" : $" and {_cases - _skippedCases} of {guards.Count} guard cases")}"
             + (Tier == 0 ? "" : $". Covered: {string.Join("; ", Tiers.Take(Tier))}");
         var gap = Tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
-            ? $"the shortest lives were not all run: {Steps} steps were"
+            ? $"the shortest lives were not all run, only {Steps} steps"
             : _cases < guards.Count && NeedsAllCases
                 ? $"only {_cases} of the {guards.Count} guard cases that follow tier 0 were run"
             : null;

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 using Elastickv.Jepsen.Harness.Tests.Records.Twins;
@@ -108,12 +109,11 @@ internal sealed class CampaignReportTests
         var runs = Enumerable.Range(0, 40).Select(number => CampaignSample.Run($"s{number}")).ToList();
         var outcomes = runs.Select(run => CampaignSample.Outcome(run, Verdict.Invalid) with
         {
-            Judgement = CampaignSample.Judgement(Verdict.Invalid, mechanism: $"bug-{run.Name}") with
-            {
-                SeenOnce = new(["U-08"], Accepted: true),
-            },
+            Judgement = CampaignSample.Judgement(Verdict.Invalid) with { SeenOnce = new(["U-08"], Accepted: true) },
+            AcceptsKnown = true,
         });
-        var result = new CampaignResult(new Campaign("pull-request", IsComplete: false, [.. runs]), [.. outcomes]);
+        var result = new CampaignResult(
+            new Campaign("pull-request", IsComplete: false, [.. runs]) { AcceptsKnown = true }, [.. outcomes]);
 
         var lines = CampaignConclusion.Of(result, "folder").TrimEnd().Split('\n');
 
@@ -132,6 +132,25 @@ internal sealed class CampaignReportTests
         Assert.That(
             new CampaignDocument(new(new Campaign("nightly", IsComplete: false, [Bad]), [run])).Next?.Command,
             Is.EqualTo("elastickv-jepsen formats store/reset --add-to jepsen-formats.json"));
+    }
+
+    [Test]
+    public void An_undecided_finding_precedes_the_notice_of_a_deadline()
+    {
+        var run = CampaignSample.Outcome(Bad, Verdict.Invalid);
+        var cause = run.Judgement!.Causes[0] with { Signature = "stale-read" };
+        run = run with
+        {
+            Judgement = run.Judgement with { Causes = [cause] },
+            Comparison = new(Verdict.Unknown, "stopped", [new("stale-read", CauseStatus.Undecided, default, default)]),
+        };
+        var document = new CampaignDocument(new(new Campaign("pull-request", IsComplete: false, [Bad]), [run])
+        {
+            Stages = [new OverdueStages(["the time ran out"])],
+        });
+
+        Assert.That(document.Problems[0].Text, Does.Contain(cause.What));
+        Assert.That(document.Next?.Command, Is.EqualTo(Bad.Command));
     }
 
     [Test]

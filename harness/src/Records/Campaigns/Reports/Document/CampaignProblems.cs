@@ -46,7 +46,8 @@ internal static class CampaignProblems
         return
         [
             .. bugs.Concat(others).OrderByDescending(item => item.Tone)
-                .ThenBy(item => item.Tone == Tone.Bad ? item.Urgency : default),
+                .ThenBy(item => item.Tone == Tone.Bad ? item.Urgency : default)
+                .ThenByDescending(IsUndecidedFinding),
         ];
     }
 
@@ -87,6 +88,10 @@ internal static class CampaignProblems
             Next = NextStep.Choose(cause, verdict),
         };
     }
+
+    /// <summary>Such a finding may be a regression, so it precedes the other reasons for no result.</summary>
+    private static bool IsUndecidedFinding(ReportItem item) =>
+        item is { Tone: Tone.Warning, Label: not Warning, Contrast: not null };
 
     /// <summary>Adds the changed functions that a failure's test has executed, unless a life has named them.</summary>
     private static ReportItem NameChangedCode(ReportItem item, ChangeReport? change)

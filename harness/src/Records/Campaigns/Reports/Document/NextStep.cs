@@ -50,7 +50,13 @@ internal static class NextStep
     {
         var replay = cause.Requests?.Command ?? cause.Quickest.Run.Command;
         if (verdict != Verdict.Invalid)
-            return new("Too few repeats showed whether a finding is new. Run the check again with more time.", null);
+        {
+            return new(
+                "A finding was seen, but too few repeats show whether it is new. Run the check again with a larger "
+                    + "--budget. To see the finding again:",
+                replay);
+        }
+
         var run = cause.Quickest.Entry.Folder ?? "RUN";
         if (LawfulEntry.Suggest(cause.Cause) is not null)
         {
