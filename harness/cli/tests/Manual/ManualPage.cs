@@ -46,7 +46,9 @@ internal sealed class ManualPage(string name, string text)
     public IEnumerable<string> InlineCode => _document.Descendants<CodeInline>().Select(code => code.Content);
 
     public IEnumerable<string> Anchors =>
-        _document.Descendants<HeadingBlock>().Select(heading => heading.GetAttributes().Id!);
+        _document.Descendants<HeadingBlock>().Select(heading => heading.GetAttributes().Id!)
+            .Concat(_document.Descendants<HtmlInline>().Select(html => html.Tag.Split('"'))
+                .Where(parts => parts is ["<a id=", _, ">"]).Select(parts => parts[1]));
 
     /// <summary>Links and images within the checkout. The anchor is empty if there is none.</summary>
     public IEnumerable<(string File, string Anchor)> Links => _document.Descendants<LinkInline>()
