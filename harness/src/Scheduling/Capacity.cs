@@ -10,21 +10,25 @@ internal sealed class Capacity(int cores)
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The threads per core below which more work is admitted, and above which less.</summary>
-    private const double LowBacklog = 2.5, HighBacklog = 3.5;
+    private const double LowBacklog = 4, HighBacklog = 7;
 
     /// <summary>The threads per core from which silence proves nothing.</summary>
-    private const double StarvingBacklog = 8;
+    private const double StarvingBacklog = 16;
 
     /// <summary>The weight of one reading in the mean, and the changes of the limit in one tick.</summary>
-    private const double Smoothing = 0.1, IncreasePerCore = 0.01, Decrease = 0.98;
+    private const double Smoothing = 0.1, IncreasePerCore = 0.01, Decrease = 0.99;
 
     /// <summary>The bounds of the limit, per core. The upper one is for a kernel that reports no backlog.</summary>
-    private const double MinLimit = 0.25, FirstLimit = 1.25, MaxLimit = 3;
+    private const double MinLimit = 0.25, FirstLimit = 1.5, MaxLimit = 2.5;
+
+    /// <summary>The nodes per core that may be added in one tick. A start costs far more than an idle node.</summary>
+    private const double StartsPerCore = 0.25;
 
     /// <summary>A tick that is this late shows that the suite itself has stood still.</summary>
     private static readonly TimeSpan Stall = TimeSpan.FromSeconds(1);
 
     private bool _hasStalled;
+    private double _settledNodes;
 
     public double Limit { get; private set; } = FirstLimit * cores;
 
@@ -35,11 +39,15 @@ internal sealed class Capacity(int cores)
 
     public bool HasIdleTime => Backlog < LowBacklog;
 
+    /// <summary>Checks whether so many nodes are new that their cost may not yet show in the backlog.</summary>
+    public bool IsSettling(int nodes) => nodes >= _settledNodes + (2 * cores);
+
     /// <param name="sinceLast">The time since the last reading.</param>
     /// <param name="load">The load of the running items.</param>
     /// <param name="isLimiting">Whether an item waits only for this limit. An unused limit does not grow.</param>
-    public void Add(double backlog, TimeSpan sinceLast, double load, bool isLimiting)
+    public void Add(double backlog, TimeSpan sinceLast, double load, int nodes, bool isLimiting)
     {
+        _settledNodes = Math.Min(nodes, _settledNodes + (StartsPerCore * cores));
         Backlog += Smoothing * (backlog - Backlog);
         _hasStalled = sinceLast > Tick + Stall;
         if (_hasStalled || Backlog > HighBacklog)

@@ -37,7 +37,6 @@ internal sealed class WorkQueue : IDisposable
     private readonly TimeSpan _limit;
     private readonly long _began;
     private long _tickets, _lastTick, _lastBehind = long.MinValue;
-    private int _nodesAtTick;
     private bool _isLimiting;
 
     /// <param name="limit">The time until the deadline; <see cref="Timeout.InfiniteTimeSpan"/> for none.</param>
@@ -148,8 +147,8 @@ internal sealed class WorkQueue : IDisposable
 
     private void Measure() => Update(() =>
     {
-        _capacity.Add(_machine.ReadBacklog(), Time.GetElapsedTime(_lastTick), Load, _isLimiting);
-        (_lastTick, _nodesAtTick) = (Time.GetTimestamp(), CountNodes());
+        _capacity.Add(_machine.ReadBacklog(), Time.GetElapsedTime(_lastTick), Load, CountNodes(), _isLimiting);
+        _lastTick = Time.GetTimestamp();
         _lastBehind = _capacity.IsBehind ? _lastTick : _lastBehind;
     });
 
@@ -186,9 +185,7 @@ internal sealed class WorkQueue : IDisposable
         if (FindLoad(item.Kind) is > 0 and var own && own + item.Load > AssuredLoad)
         {
             _isLimiting = Load + item.Load > _capacity.Limit;
-
-            // A start costs far more than an idle node, and shows in the backlog only later.
-            if (_isLimiting || CountNodes() >= _nodesAtTick + Math.Max(1, _machine.Cores / 2))
+            if (_isLimiting || _capacity.IsSettling(CountNodes()))
                 return false;
         }
 

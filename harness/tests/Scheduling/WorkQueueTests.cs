@@ -28,7 +28,7 @@ internal sealed class WorkQueueTests : IDisposable
     [Test]
     public void A_machine_that_is_behind_gets_fewer_items_but_one_of_each_line()
     {
-        _machine.Backlog = 20;
+        _machine.Backlog = 40;
         Wait(seconds: 5);
 
         Enter(WorkKind.Life, count: 10);

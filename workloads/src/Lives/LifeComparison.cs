@@ -120,22 +120,23 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         {
             Coverage.Tier++;
             await required.Value;
+            if (LastTier > 0 && !_hasRunRequired)
+                await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && _replays.Broken == 0);
             _hasRunRequired = true;
         }
     }
 
-    /// <summary>Runs the lives of open bugs, which show their fixes, the guard cases, and the opened states.</summary>
+    /// <summary>Runs the lives of open bugs, which show their fixes, and the guard cases.</summary>
     private async Task RunRequiredAsync()
     {
-        // Run the plain phases before the guard cases, so that a change in a phase is not reported for each case.
         var byKind = Guards.Where(one => GuardTime is null || !one.Life.HasVoters).ToLookup(one => one.Life.HasVoters);
         var windows = _work.Start(() => RunCasesAsync(byKind[true]));
-        await RunListedAsync(LifeBugs.ListShortest(bugs.Open));
+        var listed = _work.Start(() => RunListedAsync(LifeBugs.ListShortest(bugs.Open)));
+        await (GuardTime is null ? Task.CompletedTask : listed);
         _casesBegan = time.GetTimestamp();
-        await RunCasesAsync(byKind[false]);
-        await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && _replays.Broken == 0);
-        await windows;
+        await Task.WhenAll(RunCasesAsync(byKind[false]), windows, listed);
 
+        // A change that a phase already shows hides its effects in the cases, so the phases come first.
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)
         {
             await RunListedAsync(GuardTime is null ? cases.Select(one => one.Phase).DistinctBy(one => $"{one}") : []);
@@ -185,7 +186,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var jobs = new List<Task>();
         foreach (var item in items.TakeWhile(_ => isDue || !IsOver()))
         {
-            var loan = await lanes.BorrowAsync(findLife(item), Stop);
+            var loan = await lanes.BorrowAsync(findLife(item), rank: 1, Stop);
             jobs.Add(Start(loan, () => isDue || !IsOver() ? run(item, loan.Lane) : Task.CompletedTask));
         }
 
@@ -193,13 +194,13 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     }
 
     /// <summary>Runs the current tier until no life is left to extend. Each one that ends may offer more.</summary>
-    /// <param name="next">Is started early if only lives are left that are being confirmed.</param>
+    /// <param name="next">Is started early, and gets the room that the tier leaves.</param>
     /// <returns>False if the time has cut the tier short.</returns>
     private async Task<bool> ExploreAsync(Lazy<Task> next)
     {
         for (var jobs = new List<Task>(); !IsOver();)
         {
-            var loan = await lanes.BorrowAsync(Life.Parse(Life.Lone), Stop);
+            var loan = await lanes.BorrowAsync(Life.Parse(Life.Lone), rank: 0, Stop);
             List<Life> batch;
             List<Task> awaited;
             lock (_extending)
@@ -218,7 +219,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
             if (awaited is [])
                 return !IsOver();
-            if (jobs is [])
+            if (jobs is [] || GuardTime is null)
                 _ = next.Value;
             await Task.WhenAny(awaited);
         }

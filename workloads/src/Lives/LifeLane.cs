@@ -16,6 +16,8 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     /// <summary>Tells whether the machine has kept up during a trial; null if nothing does.</summary>
     public WorkQueue? Queue { get; set; }
 
+    public ILifeRunner Candidate => candidate;
+
     public int RunningNodes => (baseline?.RunningNodes ?? 0) + candidate.RunningNodes;
 
     public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, CancellationToken stop)

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class LifeLanes(WorkQueue queue, Func<int, LifeLane> create, int builds) : IAsyncDisposable
 {
     /// <summary>The processor time of a life on one build. A window mostly waits for elections and timers.</summary>
-    private const double CoresPerLife = 0.4, CoresPerWindow = 0.03;
+    private const double CoresPerLife = 0.15, CoresPerWindow = 0.03;
 
     private readonly ConcurrentDictionary<string, bool> _baseLacks = new(StringComparer.Ordinal);
     private readonly List<LifeLane> _all = [];
@@ -28,8 +28,9 @@ internal sealed class LifeLanes(WorkQueue queue, Func<int, LifeLane> create, int
     public IStoredOutcomes? Stored { get; init; }
 
     /// <summary>Waits for room to search with a life like this one.</summary>
-    public Task<Loan> BorrowAsync(Life life, CancellationToken stop) =>
-        BorrowAsync(life, Describe(WorkKind.Life, life, Stored?.Has($"{life}") == true ? 1 : builds), stop);
+    /// <param name="rank">The lowest goes first.</param>
+    public Task<Loan> BorrowAsync(Life life, int rank, CancellationToken stop) => BorrowAsync(
+        life, Describe(WorkKind.Life, life, Stored?.Has($"{life}") == true ? 1 : builds) with { Rank = rank }, stop);
 
     /// <summary>Waits for room to repeat a life.</summary>
     /// <param name="rank">The lowest goes first.</param>

@@ -25,6 +25,9 @@ internal sealed class ReproCommand
         + "look at. It uses the shipped list unless you name lists. "
         + "Exit codes: 1 it is still there, 0 it was provoked often enough and is gone, 2 neither.";
 
+    /// <summary>What a proof may take beyond its multiple of the usual time, mostly in containers.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(15);
+
     private static readonly string[] Unused = ["--keep", "--verbose", "--archive", "--upgrade-from"];
 
     private readonly Argument<string[]> _ids = new("id")
@@ -63,6 +66,12 @@ internal sealed class ReproCommand
         Description = "How many rounds of requests, or runs of a scenario, must pass. [default: set for each bug]",
     };
 
+    private readonly Option<string?> _budget = new("--budget")
+    {
+        Description = "Time limit of the whole command. [default: with --against and without --repeat, three times "
+            + "the announced time and 15m more; else none]",
+    };
+
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the first run. [default: random]" };
     private readonly KnownIssueOptions _known = new() { DefaultsToShipped = true, TakesReproductions = true };
     private readonly NodeSetupOptions _setup = new();
@@ -71,7 +80,7 @@ internal sealed class ReproCommand
 
     private IEnumerable<Option> All =>
     [
-        _list, _fixed, _dryRun, _against, _bisect, _repeat, _seed, .. _known.All, .. _setup.All,
+        _list, _fixed, _dryRun, _against, _bisect, _repeat, _budget, _seed, .. _known.All, .. _setup.All,
         .. _twins.All.Where(option => option.Name == "--approved-changes"),
         .. _cluster.All.ExceptBy(_known.All.Select(own => own.Name).Concat(Unused), option => option.Name),
     ];
@@ -181,7 +190,8 @@ internal sealed class ReproCommand
         if (parsed.GetValue(_repeat) is < 1 or > Statistics.MaxRepeats)
             throw new BadInputException($"--repeat is out of range: give 1 to {Statistics.MaxRepeats}.");
 
-        var (driver, output) = (await _cluster.FindDriverAsync(parsed, stop), parsed.InvocationConfiguration.Output);
+        var driver = await _cluster.FindDriverAsync(parsed, stop);
+        var output = TextWriter.Synchronized(parsed.InvocationConfiguration.Output);
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var plan = NodeSupport.EmptyPlan(ScenarioSetup.Usual) with { Seed = seed };
         var template = _cluster.Read(parsed, driver, plan, "repro") with { KnownIssues = known };
@@ -193,33 +203,53 @@ internal sealed class ReproCommand
         var old = name is null
             ? null
             : new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
-        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, template.Store, output, stop);
+        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text)
+            : old is null || parsed.GetValue(_repeat) is not null ? Timeout.InfiniteTimeSpan
+            : Slack + (3 * FixProof.Estimate(issues[0], known));
+        using var queue = MachineQueue.Open(budget, template.Store, output, stop);
         var build = new Reproducer(template, _setup.Read(parsed), queue, output)
         {
             Repeat = parsed.GetValue(_repeat),
             IsInProof = old is not null,
             Old = old?.Repeat(template),
         };
-        var session = new ReproSession(build, output, stop)
+        var session = new ReproSession(build, output, queue.End)
         {
             Known = known,
             BuildOptions = [.. ReplayCommand.ReproOptions(known.RecordIn(template.Subject))],
             Mark = new Provenance([template.Subject], Started: null).Mark,
         };
-        if (old is null)
-            return issues is [var only] ? await session.TryOneAsync(only) : await session.TryAllAsync(issues);
+        try
+        {
+            return old is not null ? await ProveAsync(parsed, session, build, old, issues[0])
+                : issues is [var only] ? await session.TryOneAsync(only)
+                : await session.TryAllAsync(issues);
+        }
+        catch (OperationCanceledException) when (queue.End.IsCancellationRequested && !stop.IsCancellationRequested)
+        {
+            session.End($"UNKNOWN: the time ran out while {issues[0].Id} was being provoked. Give a larger --budget");
+            return Verdict.Unknown;
+        }
+    }
+
+    private async Task<Verdict> ProveAsync(
+        ParseResult parsed, ReproSession session, Reproducer build, BaseBuild old, KnownIssue issue)
+    {
+        var (template, queue) = (build.Template, build.Queue);
         var request = _twins.Read(parsed, new RequestFiles([]), template.Subject, old.Node, build.Setup) with
         {
-            BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, stop)),
+            BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, queue.End)),
         };
-        var proof = new FixProof(session, build, build with { Template = build.Old!, Old = null }, stop)
+        var comparison = new ProofComparison(request, session.Known, template.Store, queue, build.Output);
+        var proof = new FixProof(session, build, build with { Template = build.Old!, Old = null }, queue.End)
         {
-            Compare = new ProofComparison(request, known, template.Store, queue, output).RunAsync,
-            LeavesRoom = (request with { Duration = ProofPlan.ComparisonTime }).LeavesRoom,
+            Compare = comparison.RunAsync,
+            RunsBeside = comparison.LeavesRoom,
             Project = ProjectOptions.FindSource(parsed) is null ? null
                 : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
                 : [],
         };
-        return await proof.RunAsync(issues[0]);
+        await using var progress = QueueProgress.Start(proof.Progress, FixProof.Estimate(issue, session.Known), queue);
+        return await proof.RunAsync(issue);
     }
 }

@@ -42,6 +42,7 @@ internal sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-31a20aa8-invalid", 1)]
     [TestCase("store-b4cddc2c-valid", 0)]
     [TestCase("store-b4cddc2c-invalid", 1)]
+    [TestCase("store-820097ed-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
@@ -68,6 +69,19 @@ internal sealed class ReleasedStoresTests : IDisposable
 
         Assert.That((merged.Code, judged.Code), Is.EqualTo((0, 0)), merged.Error + judged.Error);
         Assert.That(merged.Output, Does.Contain("1 valid"));
+    }
+
+    [TestCase("20270105T144618.720Z")]
+    [TestCase("20270105T144651.875Z")]
+    public async Task A_released_campaign_and_a_nightly_with_a_last_good_build_still_pass(string campaign)
+    {
+        await UnpackAsync("store-820097ed-valid");
+
+        var merged = await CommandLineRun.OfAsync(
+            "merge", Path.Combine(Store, "campaigns", campaign), "--out", Path.Combine(_folder, "merged"));
+        var judged = await CommandLineRun.OfAsync("judge", Path.Combine(Store, "short/20270105T144618.994Z"));
+
+        Assert.That((merged.Code, judged.Code), Is.EqualTo((0, 0)), merged.Output + merged.Error + judged.Error);
     }
 
     [Test]

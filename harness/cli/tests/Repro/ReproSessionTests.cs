@@ -125,7 +125,8 @@ internal sealed class ReproSessionTests
         var session = new ReproSession(build, output, signal.Token) { Known = Shipped };
         var proof = new FixProof(session, build, new Build("U-70", scenarios), signal.Token)
         {
-            Compare = async (_, _, end) =>
+            RunsBeside = true,
+            Compare = async (_, _, _, end) =>
             {
                 comparisons++;
                 await (scenarios == Verdict.Valid ? signal.CancelAsync() : Task.CompletedTask);
@@ -218,6 +219,27 @@ internal sealed class ReproSessionTests
             + "FAIL: U-70 is back; 1 still there, 1 gone.\n$"));
     }
 
+    [TestCase(true)]
+    [TestCase(false)]
+    public async Task A_proof_that_is_stopped_after_its_comparison_has_passed_is_unknown(bool runsBeside)
+    {
+        using var stop = new CancellationTokenSource();
+        await using var output = new StringWriter();
+        var build = new Build("", Verdict.Valid);
+        var proof = new FixProof(new(build, output, stop.Token), build, new Build("U-70", Verdict.Valid), stop.Token)
+        {
+            RunsBeside = runsBeside,
+            Compare = async (_, _, _, _) =>
+            {
+                await stop.CancelAsync();
+                return new("old", "new", 1);
+            },
+        };
+
+        Assert.That(await proof.RunAsync(Find("U-70")), Is.EqualTo(Verdict.Unknown));
+        Assert.That(output.ToString().ReplaceLineEndings(" "), Does.Match("NOT PROVEN: .* was not +finished"));
+    }
+
     private static KnownIssue Find(string id) => Shipped.Issues.Single(issue => issue.Id == id);
 
     private static Task<Verdict> ProveAsync(
@@ -228,7 +250,7 @@ internal sealed class ReproSessionTests
         var session = new ReproSession(build, output ?? TextWriter.Null, CancellationToken.None) { Known = Shipped };
         var proof = new FixProof(session, build, old, CancellationToken.None)
         {
-            Compare = (_, _, _) => Task.FromResult(reports.Dequeue()),
+            Compare = (_, _, _, _) => Task.FromResult(reports.Dequeue()),
             Project = [],
         };
         return proof.RunAsync(Find(id));

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests.Fakes;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 
@@ -72,9 +73,13 @@ internal sealed class VariantSearchTests
 
     private static KnownIssue Find(string id) => KnownIssueFile.ShippedIssues.Single(issue => issue.Id == id);
 
-    private static Task<FailedLife?> SearchAsync(string id, ILifeRunner runner) =>
-        new VariantSearch(Find(id), LifeBugs.ListShortest([Find(id)]), KnownIssueFile.ShippedIssues)
-            .RunAsync([runner], CancellationToken.None);
+    private static async Task<FailedLife?> SearchAsync(string id, ILifeRunner runner)
+    {
+        using var queue = FakeMachine.OpenQueue();
+        await using var lanes = new LifeLanes(queue, _ => new(null, runner), builds: 1) { MaxLanes = 1 };
+        return await new VariantSearch(Find(id), LifeBugs.ListShortest([Find(id)]), KnownIssueFile.ShippedIssues)
+            .RunAsync(lanes, CancellationToken.None);
+    }
 
     /// <summary>Gives one fact to the lives that match a pattern.</summary>
     private sealed class FakeRunner(string lives, string field, string fact) : ILifeRunner

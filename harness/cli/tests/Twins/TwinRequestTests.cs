@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Twins;
 internal sealed class TwinRequestTests
 {
     [TestCase(RunSubject.ProcessDriver, 1, ExpectedResult = 1)]
-    [TestCase(RunSubject.ProcessDriver, 2, ExpectedResult = 5)]
+    [TestCase(RunSubject.ProcessDriver, 2, ExpectedResult = 4)]
     [TestCase(RunSubject.ProcessDriver, 6, ExpectedResult = 6)]
     [TestCase(RunSubject.DockerDriver, 1, ExpectedResult = 1)]
     [TestCase(RunSubject.DockerDriver, 2, ExpectedResult = 9)]

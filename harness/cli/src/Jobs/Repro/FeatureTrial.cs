@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters.Features;
@@ -10,42 +9,22 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <summary>Runs the shipped lives of one feature, until a violation that no open bug lists.</summary>
 internal sealed class FeatureTrial(Feature feature, IReadOnlyList<KnownIssue> open)
 {
-    private readonly ConcurrentQueue<GuardCase> _waiting = new(FeatureLives.ListOf(feature));
+    private readonly List<GuardCase> _cases = [.. FeatureLives.ListOf(feature)];
     private readonly FeatureLives _successes = new(new() { Expected = [feature] });
     private readonly Lock _lock = new();
     private int _passed, _lacking, _missed;
 
-    public int Count => _waiting.Count;
+    public int Count => _cases.Count;
 
-    public async Task<ReproResult> RunAsync(IEnumerable<ILifeRunner> runners, CancellationToken stop)
+    public async Task<ReproResult> RunAsync(LifeLanes lanes, CancellationToken stop)
     {
-        var found = await Task.WhenAll(runners.Select(runner => SearchAsync(runner, stop)));
-        if (found.OfType<FailedLife>().MinBy(one => one.Life.Depth) is { } failed)
+        if (await LifeSearch.RunAsync(lanes, _cases, one => one.Life, TryAsync, stop) is { } failed)
             return failed.ToResult(Verdict.Invalid);
         var doubt = _successes.AddTo(new("", "", 0)).Doubts.FirstOrDefault()
             ?? (_missed > 0 ? $"{_missed} of its lives missed their aim: try a quieter machine" : null);
         return doubt is not null ? new(Verdict.Unknown, doubt) : new(
             Verdict.Valid,
             $"{_passed} of its lives passed" + (_lacking > 0 ? $", and {_lacking} need what the build lacks" : ""));
-    }
-
-    private async Task<FailedLife?> SearchAsync(ILifeRunner runner, CancellationToken stop)
-    {
-        try
-        {
-            while (_waiting.TryDequeue(out var one))
-            {
-                if (await TryAsync(one, runner, stop) is { } failed)
-                    return failed;
-            }
-
-            return null;
-        }
-        finally
-        {
-            // A failure or an error ends the other runners' work too.
-            _waiting.Clear();
-        }
     }
 
     private async Task<FailedLife?> TryAsync(GuardCase one, ILifeRunner runner, CancellationToken stop)

@@ -15,10 +15,22 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <summary>Verifies that a new build fixes a bug of the old one, and tests for other changes in behavior.</summary>
 internal sealed class FixProof(ReproSession session, IReproducer build, IReproducer old, CancellationToken stop)
 {
+    /// <summary>The part of their time that scenarios add to a comparison. The rest fills idle time.</summary>
+    private const double BesideShare = 0.25;
+
     /// <summary>
     /// Compares the old and new builds' responses in the given protocols, treating the given bugs as fixed.
     /// </summary>
-    public required Func<List<string>, List<KnownIssue>, CancellationToken, Task<TwinReport>> Compare { get; init; }
+    public required Func<List<string>, List<KnownIssue>, WorkProgress.Part, CancellationToken, Task<TwinReport>> Compare
+    {
+        get;
+        init;
+    }
+
+    /// <summary>Whether the scenarios may run beside the comparison.</summary>
+    public bool RunsBeside { get; init; }
+
+    public WorkProgress Progress { get; } = new();
 
     /// <summary>
     /// The command-line arguments that select the project file. Empty if the user did not name the file; null without a
@@ -26,20 +38,23 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     /// </summary>
     public string[]? Project { get; init; }
 
-    /// <summary>Whether the scenarios may run beside the comparison, and not only after it.</summary>
-    public bool LeavesRoom { get; init; } = true;
-
     private KnownIssueChoice Known => session.Known;
+
+    /// <summary>Returns the usual time of a proof whose scenarios run beside its comparison.</summary>
+    public static TimeSpan Estimate(KnownIssue issue, KnownIssueChoice known)
+    {
+        var plan = ProofPlan.Create([issue], known);
+        return EstimateReproductions(issue, known) + plan.ExpectedComparisonTime + (plan.ScenarioTime * BesideShare);
+    }
 
     /// <summary>Describes the steps that verify a fix, with estimated durations.</summary>
     public static IEnumerable<string> ListSteps(KnownIssue issue, KnownIssueChoice known)
     {
         var (files, siblings) = (new ReproFiles(known), ListSiblings(issue, known));
         var others = siblings is [] ? "" : $", and try {JoinIds(siblings, ", ")}, with the same root";
-        var time = siblings.Aggregate(files.Estimate(issue), (sum, one) => sum + files.Estimate(one));
         var first = issue is { HasShortestLives: true, ReproducedBy: not null } ? $"{ShortestLives.Name}, then " : "";
         yield return $"Run {first}{ReproFiles.Name(issue)} on the old and the new build{others} "
-            + $"({ReproSession.Round(2 * time)}).";
+            + $"({ReproSession.Round(EstimateReproductions(issue, known))}).";
         if (files.ListLives(issue).Any())
             yield return "Try its bad steps in the other phases and calls on the new build (up to 3 min).";
         foreach (var step in ListSteps(ProofPlan.Create([issue], known)))
@@ -50,7 +65,10 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
     {
         session.Introduce(issue);
         if (issue.CanBeReproduced)
-            Announce("The proof will:", ListSteps(issue, Known));
+            Announce($"In {ReproSession.Round(Estimate(issue, Known))}, the proof will:", ListSteps(issue, Known));
+        var usual = ProofPlan.Create([issue], Known);
+        var reproductions = Progress.Add(EstimateReproductions(issue, Known));
+        var parts = (Progress.Add(usual.ExpectedComparisonTime), Progress.Add(usual.ScenarioTime * BesideShare));
         var after = await build.ProvokeAsync(issue, stop);
         if (after.IsNewViolation)
             after = after with { Reason = $"something else broke: {after.Reason}" };
@@ -75,73 +93,68 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         }
 
         stop.ThrowIfCancellationRequested();
+        reproductions.End();
         var plan = ProofPlan.Create(gone, Known);
         if (gone.Count > 1)
             Announce($"With {JoinIds(gone, ", ")} gone, it will now:", ListSteps(plan));
-        return await CheckRestAsync(gone, plan);
+        return await CheckRestAsync(gone, plan, parts);
     }
 
-    private async Task<Verdict> CheckRestAsync(List<KnownIssue> gone, ProofPlan plan)
-    {
-        var (report, results) = await RunStepsAsync(gone, plan);
-        var failure = results.Values.FirstOrDefault(one => one.Verdict == Verdict.Invalid);
-        if (failure is null && report is { Verdict: Verdict.Unknown, HasUnconfirmed: false }
-            && !stop.IsCancellationRequested)
-        {
-            session.Print("The comparison has no result. Load can explain that, so it runs again.");
-            report = await Compare(plan.Protocols, gone, stop);
-        }
-
-        if (report?.FindBroken() is { } broken)
-            return Reject(gone[0], new(Verdict.Invalid, broken.Cause));
-        if (failure is not null || report is null)
-            return Reject(gone[0], failure ?? new(Verdict.Unknown, "it was interrupted during the comparison"));
-        if (ListOtherFixes(report, gone) is [_, ..] others)
-            session.Print($"The new build also seems to fix {string.Join(", ", others)}. Prove each with repro.");
-        var rest = report with { Differences = [] };
-        var worst = results.Values.Prepend(new(rest.Verdict, rest.Describe())).MaxBy(one => one.Verdict)!;
-        if (worst.Verdict != Verdict.Invalid && report.Verdict == Verdict.Invalid)
-            return AskForReview(gone[0], report, worst);
-        return worst.Verdict == Verdict.Valid ? Accept(gone, results) : Reject(gone[0], worst);
-    }
-
-    /// <summary>
-    /// Compares the builds and runs the scenarios side by side, until something fails that no approval can allow. A
-    /// step that has not ended has no result.
-    /// </summary>
-    private async Task<(TwinReport? Report, OrderedDictionary<string, ReproResult> Scenarios)> RunStepsAsync(
-        List<KnownIssue> gone, ProofPlan plan)
+    /// <summary>Compares the builds and runs the scenarios, until something fails that no approval can allow.</summary>
+    private async Task<Verdict> CheckRestAsync(
+        List<KnownIssue> gone, ProofPlan plan, (WorkProgress.Part Comparison, WorkProgress.Part Scenarios) parts)
     {
         using var failed = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var work = new WorkGroup(failed.Token);
-        var ended = new ConcurrentDictionary<string, ReproResult>(StringComparer.Ordinal);
         TwinReport? report = null;
-        var comparison = work.Start(CompareAsync);
-        foreach (var scenario in plan.Scenarios)
-            _ = work.Start(() => RunScenarioAsync(scenario));
-        await comparison;
-        await using (session.StartHeartbeat(() => $"still running {ListOpen()}"))
-            await work.TryWaitAsync();
-        var open = new ReproResult(Verdict.Unknown, $"it was interrupted before the end of {ListOpen()}");
-        var results = plan.Scenarios.Select(name => KeyValuePair.Create(name, ended.GetValueOrDefault(name, open)));
-        return (report, new(results, StringComparer.Ordinal));
+        var ended = new ConcurrentDictionary<string, ReproResult>(StringComparer.Ordinal);
+        parts.Scenarios.Measure = () => WorkShare.Of(ended.Count, plan.Scenarios.Count, "scenarios");
+        var comparing = work.Start(CompareAsync);
+        plan.Scenarios.ForEach(scenario => work.Start(() => RunScenarioAsync(scenario)));
+        await work.TryWaitAsync();
 
-        string ListOpen() => string.Join(", ", plan.Scenarios.Where(name => !ended.ContainsKey(name)));
+        if (report?.FindBroken() is { } broken)
+            return Reject(gone[0], new(Verdict.Invalid, broken.Cause));
+        var results = plan.Scenarios.ConvertAll(name =>
+            (Name: name, Result: ended.GetValueOrDefault(name) ?? new(Verdict.Unknown, $"{name} was not finished")));
+        var rest = report is null ? null : report with { Differences = [] };
+        var worst = results.Select(one => one.Result)
+            .Prepend(new(rest?.Verdict ?? Verdict.Unknown, rest?.Describe() ?? "the comparison was not finished"))
+            .MaxBy(one => one.Verdict)!;
+        if (report is not null && ListOtherFixes(report, gone) is [_, ..] others)
+            session.Print($"The new build also seems to fix {string.Join(", ", others)}. Prove each with repro.");
+        if (worst.Verdict != Verdict.Invalid && report?.Verdict == Verdict.Invalid)
+            return AskForReview(gone[0], report, worst);
+        return worst.Verdict == Verdict.Valid ? Accept(gone, results) : Reject(gone[0], worst);
 
         async Task CompareAsync()
         {
-            report = await Compare(plan.Protocols, gone, work.End);
+            report = await Compare(plan.Protocols, gone, parts.Comparison, work.End);
+            if (report is { Verdict: Verdict.Unknown, HasUnconfirmed: false } && !work.End.IsCancellationRequested)
+            {
+                session.Print("The comparison has no result. Load can explain that, so it runs again.");
+                report = await Compare(plan.Protocols, gone, parts.Comparison, work.End);
+            }
+
+            parts.Comparison.End();
             if (report.FindBroken() is not null)
                 await failed.CancelAsync();
         }
 
         async Task RunScenarioAsync(string scenario)
         {
-            await (LeavesRoom ? Task.CompletedTask : comparison);
-            var result = ended[scenario] = await build.RunWithoutAsync(scenario, gone, work.End);
-            if (result.Verdict == Verdict.Invalid)
+            if (!RunsBeside)
+                await comparing;
+            work.End.ThrowIfCancellationRequested();
+            if ((ended[scenario] = await build.RunWithoutAsync(scenario, gone, work.End)).Verdict == Verdict.Invalid)
                 await failed.CancelAsync();
         }
+    }
+
+    private static TimeSpan EstimateReproductions(KnownIssue issue, KnownIssueChoice known)
+    {
+        var files = new ReproFiles(known);
+        return 2 * ListSiblings(issue, known).Aggregate(files.Estimate(issue), (sum, one) => sum + files.Estimate(one));
     }
 
     private static IEnumerable<string> ListSteps(ProofPlan plan)
@@ -149,12 +162,12 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var subjects = plan.Protocols.Select(protocol =>
             protocol == RequestTable.Admin ? "admin calls, starts and keys" : $"{protocol} answers");
         yield return $"Compare the {string.Join(" and the ", subjects)} of both builds "
-            + $"({ReproSession.Round(ProofPlan.ComparisonTime)} or more). The new one may be safer; "
+            + $"({ReproSession.Round(plan.ExpectedComparisonTime)}). The new one may be safer; "
             + "any other change needs a review.";
         if (plan.Scenarios is [])
             yield break;
         yield return $"Run {string.Join(", ", plan.Scenarios)} on the new build, without avoiding the bug "
-            + $"({ReproSession.Round(plan.ScenarioTime)} in all; side by side with the rest if there is room)."
+            + $"({ReproSession.Round(plan.ScenarioTime)})."
             + (plan.LeftOut > 0 ? $" The gate runs {plan.LeftOut} more that its workaround altered." : "");
     }
 
@@ -203,7 +216,7 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         return failed.Verdict;
     }
 
-    private Verdict Accept(List<KnownIssue> gone, OrderedDictionary<string, ReproResult> scenarios)
+    private Verdict Accept(List<KnownIssue> gone, List<(string Name, ReproResult Result)> scenarios)
     {
         var ids = JoinIds(gone, ",");
         var record = ShellWords.Join([Executable.Name, "known-issue", "--fixed", ids, .. Project ?? []]);
@@ -215,10 +228,10 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
                 : $"Next, record it in {ProjectFile.Name}: {record}");
         }
 
-        var isWhole = scenarios.ToLookup(one => one.Value.MissingFaults is []);
-        var passed = string.Join(", ", isWhole[true].Select(one => one.Key).Prepend("the comparison with the old one"));
+        var isWhole = scenarios.ToLookup(one => one.Result.MissingFaults is []);
+        var passed = string.Join(", ", isWhole[true].Select(one => one.Name).Prepend("the comparison with the old one"));
         var gaps = string.Join(", ", isWhole[false].Select(one =>
-            $"{one.Key} (no {string.Join(" or ", one.Value.MissingFaults)} could be made)"));
+            $"{one.Name} (no {string.Join(" or ", one.Result.MissingFaults)} could be made)"));
         session.End($"FIXED: {gone[0].Id} is gone, and the new build passes {passed}"
             + (gaps is "" ? "" : $". Not tested in full: {gaps}"));
         return Verdict.Valid;

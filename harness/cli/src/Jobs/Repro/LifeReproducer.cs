@@ -3,9 +3,11 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Scripts;
 
@@ -13,11 +15,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
 /// <summary>Runs the lives of a bug on the clusters of one build.</summary>
 /// <param name="announce">Says what is running, until its result is disposed.</param>
-internal sealed class LifeReproducer(RunSubject build, PlanSettings settings, Func<string, ITimer> announce)
+internal sealed class LifeReproducer(
+    RunSubject build, PlanSettings settings, WorkQueue queue, Func<string, ITimer?> announce)
 {
-    /// <summary>Nodes spend much of a life waiting. Three clusters fit any machine and any Docker Engine.</summary>
-    private const int Lanes = 3;
-
     /// <summary>Returns null if the bug has no shortest life that can run.</summary>
     public async Task<ReproResult?> RunShortestAsync(KnownIssue issue, int? rounds, CancellationToken stop)
     {
@@ -25,6 +25,7 @@ internal sealed class LifeReproducer(RunSubject build, PlanSettings settings, Fu
             return null;
         using var heartbeat = announce(ShortestLives.Name);
         using var disks = TemporaryFolder.Create("lives");
+        using var admission = await queue.EnterAsync(new(WorkKind.Life, MachineCheck.UsualNodes, Cores: 0.2), stop);
         await using var runner = CreateRunner(disks.Path);
         return await new ShortestLives(issue, runner).RunAsync(rounds, stop);
     }
@@ -37,7 +38,7 @@ internal sealed class LifeReproducer(RunSubject build, PlanSettings settings, Fu
         if (search.Count == 0 || settings.Unencrypted)
             return null;
         using var heartbeat = announce($"{TextLayout.Count(search.Count, "variant")} of its lives");
-        var failed = await RunOnLanesAsync(runners => search.RunAsync(runners, stop));
+        var failed = await RunOnLanesAsync(lanes => search.RunAsync(lanes, stop));
         return failed?.ToResult(Verdict.Invalid, "in a variant of its life, ");
     }
 
@@ -48,21 +49,17 @@ internal sealed class LifeReproducer(RunSubject build, PlanSettings settings, Fu
             return new(Verdict.Unknown, "its lives need the encryption flags");
         var trial = new FeatureTrial(feature, open);
         using var heartbeat = announce($"its {trial.Count} lives");
-        return await RunOnLanesAsync(runners => trial.RunAsync(runners, stop));
+        return await RunOnLanesAsync(lanes => trial.RunAsync(lanes, stop));
     }
 
-    private async Task<T> RunOnLanesAsync<T>(Func<List<LifeRunner>, Task<T>> run)
+    private async Task<T> RunOnLanesAsync<T>(Func<LifeLanes, Task<T>> run)
     {
         using var disks = TemporaryFolder.Create("lives");
-        var runners = Enumerable.Range(1, Lanes).Select(lane => CreateRunner($"{disks.Path}/{lane}")).ToList();
-        try
+        await using var lanes = new LifeLanes(queue, lane => new(null, CreateRunner($"{disks.Path}/{lane}")), builds: 1)
         {
-            return await run(runners);
-        }
-        finally
-        {
-            await Task.WhenAll(runners.Select(runner => runner.DisposeAsync().AsTask()));
-        }
+            MaxLanes = LifeSession.FindMaxLanes(build),
+        };
+        return await run(lanes);
     }
 
     private LifeRunner CreateRunner(string folder)

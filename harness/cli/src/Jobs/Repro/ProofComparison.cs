@@ -14,8 +14,12 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 internal sealed class ProofComparison(
     TwinRequest request, KnownIssueChoice known, string store, WorkQueue queue, TextWriter output)
 {
-    public async Task<TwinReport> RunAsync(
-        IReadOnlyList<string> protocols, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
+    /// <inheritdoc cref="TwinRequest.LeavesRoom"/>
+    public bool LeavesRoom => (request with { Duration = ProofPlan.ComparisonTime }).LeavesRoom;
+
+    /// <param name="part">Receives the progress.</param>
+    public Task<TwinReport> RunAsync(
+        IReadOnlyList<string> protocols, IReadOnlyList<KnownIssue> gone, WorkProgress.Part part, CancellationToken stop)
     {
         var ids = gone.Select(issue => issue.Id).ToList();
         var (before, after) = (
@@ -39,7 +43,7 @@ internal sealed class ProofComparison(
         var folder = OutputFolder.CreateNamed(Path.Combine(store, "proof"));
         StoreLocation.HideFromGit(store);
         var session = new TwinSession(comparison, folder, queue, output);
-        await using var progress = QueueProgress.Start(session.Progress, comparison.ExpectedDuration, queue);
-        return await session.RunAsync(stop);
+        part.Measure = session.Progress.Measure;
+        return session.RunAsync(stop);
     }
 }

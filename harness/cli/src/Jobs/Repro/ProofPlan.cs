@@ -31,6 +31,10 @@ internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios,
 
     public static TimeSpan ComparisonTime => TwinRequest.MinFullDuration;
 
+    /// <summary>The usual time of the comparison. With admin calls, the required lives take longer.</summary>
+    public TimeSpan ExpectedComparisonTime =>
+        Protocols.Contains(RequestTable.Admin, StringComparer.Ordinal) ? TwinRequest.UsualLives : ComparisonTime;
+
     public TimeSpan ScenarioTime => Scenarios.Aggregate(
         TimeSpan.Zero, (sum, name) => sum + CampaignTimes.Usual(ReproFiles.PlanBuiltIn(name, 1, Overrides.None)));
 

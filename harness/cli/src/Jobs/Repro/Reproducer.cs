@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Judging;
@@ -45,7 +46,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
     /// </summary>
     public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
     {
-        var lives = new LifeReproducer(Template.Subject, Setup.ApplyTo(RandomPlans.Defaults), Announce);
+        var lives = new LifeReproducer(Template.Subject, Setup.ApplyTo(RandomPlans.Defaults), Queue, Announce);
         var feature = PlainReproductions.FindFeature(issue);
         var result = feature is null
             ? await lives.RunShortestAsync(issue, Repeat, stop)
@@ -72,6 +73,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
         using var heartbeat = Announce(name);
         if (requests is null)
             return await RepeatScenarioAsync(issue, stop);
+        using var admission = await Queue.EnterAsync(new(WorkKind.Life, MachineCheck.UsualNodes, Cores: 0.2), stop);
         await using var cluster = new RequestCluster(Template.Subject, Setup.ApplyTo(ScenarioSetup.Usual));
         var trial = new RequestTrial(requests, cluster)
         {
@@ -181,11 +183,12 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
     private static List<string> Describe(JudgedRun run, Cause cause) =>
         new CauseDigest(StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All), cause, "").Full();
 
-    private ITimer Announce(string name)
+    /// <summary>Says what begins. A proof has its own line of progress.</summary>
+    private ITimer? Announce(string name)
     {
         var build = IsInProof ? $"the {(Template.IsBase ? "old" : "new")} build" : Provenance.Name(Template.Subject);
         Output.WriteLine($"  {ErrorLine.Of($"running {name} on {build}")}");
-        return Heartbeat.Start($"running {name}", Output);
+        return IsInProof ? null : Heartbeat.Start($"running {name}", Output);
     }
 
     /// <summary>

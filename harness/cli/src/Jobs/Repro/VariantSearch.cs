@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -9,36 +8,14 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <param name="open">The open bugs. What another of them lists says nothing about this one.</param>
 internal sealed class VariantSearch(KnownIssue issue, IEnumerable<Life> shown, IReadOnlyList<KnownIssue> open)
 {
-    private readonly ConcurrentQueue<(Life Before, Life Bad)> _waiting =
-        new(shown.SelectMany(LifeVariants.List).DistinctBy(one => $"{one.Bad}", StringComparer.Ordinal));
+    private readonly List<(Life Before, Life Bad)> _variants =
+        [.. shown.SelectMany(LifeVariants.List).DistinctBy(one => $"{one.Bad}", StringComparer.Ordinal)];
 
-    public int Count => _waiting.Count;
+    public int Count => _variants.Count;
 
     /// <summary>Returns the shortest life that was found to show the bug; null if none does.</summary>
-    public async Task<FailedLife?> RunAsync(IEnumerable<ILifeRunner> runners, CancellationToken stop)
-    {
-        var found = await Task.WhenAll(runners.Select(runner => SearchAsync(runner, stop)));
-        return found.OfType<FailedLife>().MinBy(one => one.Life.Depth);
-    }
-
-    private async Task<FailedLife?> SearchAsync(ILifeRunner runner, CancellationToken stop)
-    {
-        try
-        {
-            while (_waiting.TryDequeue(out var variant))
-            {
-                if (await TryAsync(variant.Before, variant.Bad, runner, stop) is { } failed)
-                    return failed;
-            }
-
-            return null;
-        }
-        finally
-        {
-            // A proof or an error ends the other runners' work too.
-            _waiting.Clear();
-        }
-    }
+    public Task<FailedLife?> RunAsync(LifeLanes lanes, CancellationToken stop) => LifeSearch.RunAsync(
+        lanes, _variants, one => one.Bad, (one, runner, end) => TryAsync(one.Before, one.Bad, runner, end), stop);
 
     private async Task<FailedLife?> TryAsync(Life before, Life bad, ILifeRunner runner, CancellationToken stop)
     {

@@ -55,7 +55,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         }
 
         var passing = shown.RemoveAll(one => !order.Kind.IsAboutChange || NeedsBase(one.Attempt, result));
-        var bugs = await ChooseBugsAsync(passing, context);
+        var bugs = await ChooseBugsAsync(context.Stop.IsCancellationRequested ? [] : passing, context);
         shown = shown.RemoveAll(one => passing.Contains(one) && !bugs.Contains(one.Id));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         if (open.IsEmpty)

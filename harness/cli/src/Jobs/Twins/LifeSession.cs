@@ -21,6 +21,9 @@ internal static class LifeSession
     /// <summary>The most lanes with Docker. Each needs six networks, and an Engine has about 30.</summary>
     private const int MaxContainerLanes = 3;
 
+    public static int FindMaxLanes(RunSubject build) =>
+        build.Driver == RunSubject.DockerDriver ? MaxContainerLanes : int.MaxValue;
+
     /// <param name="client">A client that already knows the build's gRPC methods.</param>
     public static LifeRunner CreateRunner(
         RunSubject build, PlanSettings settings, string folder, ReflectiveClient? client = null) =>
@@ -48,7 +51,7 @@ internal static class LifeSession
         var features = new FeatureLives(survey with { Expected = survey.Expected.RemoveAll(IsOutOfReach) });
         await using var lanes = new LifeLanes(queue, CreateLane, builds: request.Base is null ? 1 : 2)
         {
-            MaxLanes = request.Node.Driver == RunSubject.DockerDriver ? MaxContainerLanes : int.MaxValue,
+            MaxLanes = FindMaxLanes(request.Node),
             Stored = stored,
         };
         var open = request.Known.Where(issue => issue.IsExpectedOf(request.Node));
