@@ -2,24 +2,25 @@ namespace Elastickv.Jepsen.Harness.Scheduling;
 
 /// <summary>Finds how much <see cref="WorkItem.Load"/> the machine carries, from its backlog.</summary>
 /// <remarks>
-/// This is additive increase and multiplicative decrease, as in TCP. A backlog of a few threads per core keeps the
-/// cores busy, and delays a node by milliseconds. Far beyond that, heartbeats and time-outs are missed.
+/// This is additive increase and multiplicative decrease, as in TCP. A backlog of ten threads per core keeps the cores
+/// busy, and delays a node by milliseconds. Far beyond that, heartbeats and time-outs are missed. A decrease starts from
+/// the running load, not from the limit: items take a while to end, and the limit would meanwhile fall to nothing.
 /// </remarks>
 internal sealed class Capacity(int cores)
 {
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The threads per core below which more work is admitted, and above which less.</summary>
-    private const double LowBacklog = 4, HighBacklog = 7;
+    private const double LowBacklog = 9, HighBacklog = 14;
 
-    /// <summary>The threads per core from which silence proves nothing.</summary>
-    private const double StarvingBacklog = 16;
+    /// <summary>The threads per core below which a core is often idle, and from which silence proves nothing.</summary>
+    private const double IdleBacklog = 3, StarvingBacklog = 24;
 
-    /// <summary>The weight of one reading in the mean, and the changes of the limit in one tick.</summary>
-    private const double Smoothing = 0.1, IncreasePerCore = 0.01, Decrease = 0.99;
+    /// <summary>The weight of one reading in the mean, and the growth of the limit in one tick.</summary>
+    private const double Smoothing = 0.1, IncreasePerCore = 0.01;
 
     /// <summary>The bounds of the limit, per core. The upper one is for a kernel that reports no backlog.</summary>
-    private const double MinLimit = 0.25, FirstLimit = 1.5, MaxLimit = 2.5;
+    private const double MinLimit = 0.25, FirstLimit = 1.5, MaxLimit = 3;
 
     /// <summary>The nodes per core that may be added in one tick. A start costs far more than an idle node.</summary>
     private const double StartsPerCore = 0.25;
@@ -37,7 +38,7 @@ internal sealed class Capacity(int cores)
 
     public bool IsBehind => _hasStalled || Backlog > StarvingBacklog;
 
-    public bool HasIdleTime => Backlog < LowBacklog;
+    public bool HasIdleTime => Backlog < IdleBacklog;
 
     /// <summary>Checks whether so many nodes are new that their cost may not yet show in the backlog.</summary>
     public bool IsSettling(int nodes) => nodes >= _settledNodes + (2 * cores);
@@ -50,9 +51,10 @@ internal sealed class Capacity(int cores)
         _settledNodes = Math.Min(nodes, _settledNodes + (StartsPerCore * cores));
         Backlog += Smoothing * (backlog - Backlog);
         _hasStalled = sinceLast > Tick + Stall;
-        if (_hasStalled || Backlog > HighBacklog)
-            Limit = Math.Max(MinLimit * cores, Math.Min(Limit, load) * Decrease);
-        else if (HasIdleTime && isLimiting)
+        var excess = Math.Max(Backlog, _hasStalled ? StarvingBacklog : 0) / HighBacklog;
+        if (excess > 1)
+            Limit = Math.Clamp(load / excess, MinLimit * cores, Limit);
+        else if (Backlog < LowBacklog && isLimiting)
             Limit = Math.Min(MaxLimit * cores, Limit + (IncreasePerCore * cores));
     }
 }

@@ -7,14 +7,11 @@ namespace Elastickv.Jepsen.Harness.Scheduling;
 /// Work describes itself as a <see cref="WorkItem"/>, and waits in the line of its <see cref="WorkKind"/>. The line
 /// that uses the least of its share goes next. Its first item starts if the <see cref="Capacity"/> of the processors
 /// and the other resources of the <see cref="IMachine"/> allow it; until then nothing overtakes it. Each line may
-/// always use a little, so that other programs can slow a command, but never stop it. An item must not wait for
+/// always run one item, so that other programs can slow a command, but never stop it. An item must not wait for
 /// another one while it runs. This class is thread-safe.
 /// </remarks>
 internal sealed class WorkQueue : IDisposable
 {
-    /// <summary>The load that each line may have however busy the machine is, or else one item.</summary>
-    public const double AssuredLoad = 0.5;
-
     /// <summary>How long a replay waits for a machine that is behind.</summary>
     private static readonly TimeSpan MaxWaitForRoom = TimeSpan.FromSeconds(10);
 
@@ -182,7 +179,7 @@ internal sealed class WorkQueue : IDisposable
 
     private bool Fits(WorkItem item)
     {
-        if (FindLoad(item.Kind) is > 0 and var own && own + item.Load > AssuredLoad)
+        if (FindLoad(item.Kind) > 0)
         {
             _isLimiting = Load + item.Load > _capacity.Limit;
             if (_isLimiting || _capacity.IsSettling(CountNodes()))

@@ -117,8 +117,7 @@ internal sealed class QueueSimulationTests
             var own = running.Where(one => one.Kind == item.Kind).Sum(one => one.Load);
             Check(running.Count == _running.Count, "an item is lost");
             Check(
-                own == 0 || own + item.Load <= WorkQueue.AssuredLoad
-                    || running.Sum(one => one.Load) + item.Load <= Queue.Limit + 1e-9,
+                own == 0 || running.Sum(one => one.Load) + item.Load <= Queue.Limit + 1e-9,
                 "the limit is exceeded");
             Check(running.Count == 0 || running.Append(item).All(one => one.Kind != WorkKind.Alone), "it is not alone");
             Check(item.Pool is null || running.Count(one => one.Pool is not null) < PoolSize, "the pool is exceeded");

@@ -40,6 +40,17 @@ internal sealed class WorkQueueTests : IDisposable
     }
 
     [Test]
+    public void Long_items_that_keep_the_machine_full_leave_the_others_their_limit()
+    {
+        Enter(WorkKind.Run, count: 5);
+        Wait(seconds: 1);
+        _machine.Backlog = 16;
+        Wait(seconds: 60);
+
+        Assert.That(_queue.Limit, Is.InRange(2, 2.7));
+    }
+
+    [Test]
     public void Spare_work_gets_one_item_while_needed_work_waits()
     {
         Enter(WorkKind.Life, count: 100);

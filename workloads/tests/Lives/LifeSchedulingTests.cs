@@ -136,7 +136,7 @@ internal sealed class LifeSchedulingTests
         {
             if (life != starved || earlier >= times)
                 return outcome;
-            foreach (var backlog in Enumerable.Repeat(0, 50).Prepend(100))
+            foreach (var backlog in Enumerable.Repeat(0, 50).Prepend(300))
             {
                 machine.Backlog = backlog;
                 time.Advance(Capacity.Tick);
