@@ -2,16 +2,16 @@ namespace Elastickv.Jepsen.Harness.Scheduling;
 
 /// <summary>Finds how much <see cref="WorkItem.Load"/> the machine carries, from its backlog.</summary>
 /// <remarks>
-/// This is additive increase and multiplicative decrease, as in TCP. A backlog of ten threads per core keeps the cores
-/// busy, and delays a node by milliseconds. Far beyond that, heartbeats and time-outs are missed. A decrease starts from
-/// the running load, not from the limit: items take a while to end, and the limit would meanwhile fall to nothing.
+/// This is additive increase and multiplicative decrease, as in TCP. A backlog of a few threads per core keeps the
+/// cores busy. More only makes idle nodes run for longer, until heartbeats and time-outs are missed. A decrease starts
+/// from the running load: items take a while to end, and the limit would otherwise fall to nothing meanwhile.
 /// </remarks>
 internal sealed class Capacity(int cores)
 {
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The threads per core below which more work is admitted, and above which less.</summary>
-    private const double LowBacklog = 9, HighBacklog = 14;
+    private const double LowBacklog = 6, HighBacklog = 11;
 
     /// <summary>The threads per core below which a core is often idle, and from which silence proves nothing.</summary>
     private const double IdleBacklog = 3, StarvingBacklog = 24;

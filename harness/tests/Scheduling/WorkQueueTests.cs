@@ -44,7 +44,7 @@ internal sealed class WorkQueueTests : IDisposable
     {
         Enter(WorkKind.Run, count: 5);
         Wait(seconds: 1);
-        _machine.Backlog = 16;
+        _machine.Backlog = 13;
         Wait(seconds: 60);
 
         Assert.That(_queue.Limit, Is.InRange(2, 2.7));
@@ -70,7 +70,7 @@ internal sealed class WorkQueueTests : IDisposable
         Wait(seconds: 60);
 
         var byKind = _admitted.ToLookup(item => item.Kind, item => item.Rank);
-        Assert.That(byKind[WorkKind.Replay].Skip(1).Take(3), Is.EqualTo([0, 1, 2]));
+        Assert.That(byKind[WorkKind.Replay].SkipWhile(rank => rank > 90).Take(3), Is.EqualTo([0, 1, 2]));
         Assert.That(byKind[WorkKind.Life].Count(), Is.GreaterThan(2).And.LessThan(byKind[WorkKind.Replay].Count()));
     }
 

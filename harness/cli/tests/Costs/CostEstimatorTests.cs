@@ -18,26 +18,30 @@ internal sealed class CostEstimatorTests
         Assert.That(Simulate(Throughput, 1 / 1.3, 0.1), Is.All.EqualTo(BudgetStatus.Exceeded));
 
     [Test]
-    public void Stopping_in_the_second_half_rarely_misses_a_slowdown([Values(0.8, 0.85)] double ratio)
+    public void Stopping_early_rarely_misses_a_slowdown([Values(0.8, 0.85)] double ratio)
     {
         var random = new Random(1);
         var found = Enumerable.Range(0, 100).Select(_ => Measure(random, ratio, noise: 0.15))
             .Where(rounds => Estimate(Throughput, rounds).Status == BudgetStatus.Exceeded).ToList();
 
-        var lost = found.Count(rounds => Enumerable.Range(rounds.Count / 2, rounds.Count / 2)
-            .Any(done => !CostEstimator.MayExceedBudget([Throughput], rounds[..done])));
+        var lost = found.Count(rounds => Enumerable.Range(1, rounds.Count - 1)
+            .Any(done => !CostEstimator.MayExceedBudget([Throughput], rounds[..done], done / (double)rounds.Count)));
 
         Assert.That(lost, Is.LessThan(found.Count / 25.0));
     }
 
-    [TestCase(91, 0, ExpectedResult = false)]
-    [TestCase(89, 0, ExpectedResult = true)]
-    [TestCase(89, 30, ExpectedResult = false)]
-    [TestCase(75, 30, ExpectedResult = true)]
-    public bool A_measurement_goes_on_only_if_it_may_prove_a_slowdown(int mean, int noise) =>
+    [TestCase(91, 0, 0.5, ExpectedResult = false)]
+    [TestCase(89, 0, 0.5, ExpectedResult = true)]
+    [TestCase(89, 30, 0.5, ExpectedResult = false)]
+    [TestCase(75, 30, 0.5, ExpectedResult = true)]
+    [TestCase(100, 5, 0.25, ExpectedResult = false)]
+    [TestCase(92, 30, 0.25, ExpectedResult = true)]
+    [TestCase(100, 0, 0.2, ExpectedResult = true)]
+    public bool A_measurement_goes_on_only_if_it_may_prove_a_slowdown(int mean, int noise, double done) =>
         CostEstimator.MayExceedBudget(
             [Throughput, Throughput with { Budget = null }],
-            [.. Enumerable.Range(0, 14).Select(round => Pair(100, round % 2 == 0 ? mean - noise : mean + noise))]);
+            [.. Enumerable.Range(0, 14).Select(round => Pair(100, round % 2 == 0 ? mean - noise : mean + noise))],
+            done);
 
     [Test]
     public void An_unresolved_budget_names_a_time_that_decides_it()

@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 internal static class CostEstimator
 {
     public const int MinRounds = 5;
+
+    /// <summary>The share of its time after which a measurement may end early.</summary>
+    public const double MinShare = 0.25;
     private const int Resamples = 400;
     private const double Tail = 0.025;
 
@@ -37,16 +40,18 @@ internal static class CostEstimator
     }
 
     /// <summary>
-    /// Checks whether up to as many rounds again might show a regression. That needs a ratio beyond its limit by a
-    /// third of its margin of error, since twice the rounds narrow the margin only to 0.7.
+    /// Checks whether the remaining rounds might show a regression. After half of the time, that needs a ratio beyond its
+    /// limit by a third of its margin of error, since twice the rounds narrow the margin only to 0.7. Before that, the
+    /// ratio may still move further, so it is enough that it is within half of its margin from the limit.
     /// </summary>
-    public static bool MayExceedBudget(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) =>
-        measures.Where(measure => measure.Limit is not null).Any(measure =>
+    /// <param name="done">The share of the time that has passed.</param>
+    public static bool MayExceedBudget(IEnumerable<CostMeasure> measures, List<LoadPair> rounds, double done) =>
+        done < MinShare || measures.Where(measure => measure.Limit is not null).Any(measure =>
         {
             if (Estimate(measure, [rounds], TimeSpan.Zero) is not { } found)
                 return true;
             var best = measure.HigherIsBetter ? found.High : found.Low;
-            var lenient = found.Ratio * Math.Cbrt(best / found.Ratio);
+            var lenient = found.Ratio * Math.Pow(best / found.Ratio, done < 0.5 ? -0.5 : 1 / 3.0);
             return measure.HigherIsBetter ? lenient < measure.Limit : lenient > measure.Limit;
         });
 

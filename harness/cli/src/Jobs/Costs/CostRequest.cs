@@ -16,7 +16,7 @@ internal sealed record CostRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public TimeSpan Duration { get; init; } = DefaultDuration;
 
-    /// <summary>Whether the measurement may stop in its second half if no budget is likely to be exceeded.</summary>
+    /// <summary>Whether the measurement may stop early if no budget is likely to be exceeded.</summary>
     public bool MayEndEarly { get; init; }
 
     public int Clients { get; init; } = DefaultClients;

@@ -57,8 +57,8 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         bool GoesOn()
         {
             var elapsed = clock.Elapsed;
-            if (request.MayEndEarly && elapsed >= Duration / 2 && elapsed < Duration
-                && !CostEstimator.MayExceedBudget(request.Measures, pairs))
+            if (request.MayEndEarly && elapsed < Duration
+                && !CostEstimator.MayExceedBudget(request.Measures, pairs, elapsed / Duration))
                 Duration = elapsed;
             return elapsed < Duration;
         }

@@ -22,11 +22,15 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
 
     private static readonly TimeSpan IdlePoll = TimeSpan.FromSeconds(0.5);
 
+    /// <summary>How long the clusters wait for idle time. Even idle, they take a tenth of two cores.</summary>
+    private static readonly TimeSpan MaxIdleWait = TimeSpan.FromSeconds(5);
+
     private readonly TwinRequest _request = session.Request;
     private readonly WorkQueue _queue = session.Queue;
     private readonly AddedRows _added = new(session.Request.Added);
     private readonly WorkProgress.Part _requests = session.Progress.Add(session.Request.ExpectedRequestsDuration);
     private TwinComparison? _comparison;
+    private bool _hasMadeRoom;
 
     /// <summary>Whether the clusters were set up, and have answered the core sections.</summary>
     public bool HasBegun { get; private set; }
@@ -91,7 +95,7 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
         }
 
         // Other work counts only while it runs: if it is queued, it may be waiting for these clusters to end.
-        bool IsBesideWork() => !others.IsCompleted && _queue.Items > 1;
+        bool IsBesideWork() => !_hasMadeRoom && !others.IsCompleted && _queue.Items > 1;
     }
 
     public async Task<TwinReport> CompareAdminAsync(CancellationToken stop)
@@ -121,7 +125,7 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
         {
             CountRunning = () => baseline.RunningNodes + candidate.RunningNodes,
         };
-        var duration = _request.Duration + (_request.LeavesRoom ? _request.LivesDuration : TimeSpan.Zero);
+        var duration = _request.Duration + (_request.LeavesRoom ? _request.ExpectedLivesDuration : TimeSpan.Zero);
         var part = session.Progress.Add(TimeSpan.Zero);
         part.Measure = () => comparison.Share;
         var report = await _queue.RunAsync(item, () => comparison.RunAsync(empty, session.Fit(duration), stop), stop);
@@ -155,8 +159,11 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
 
         async Task AwaitIdleTimeAsync(CancellationToken stop)
         {
-            while (isBesideWork() && !_queue.HasIdleTime)
+            for (var waited = IdlePoll; isBesideWork() && !_queue.HasIdleTime; waited += IdlePoll)
+            {
                 await Task.Delay(IdlePoll, _queue.Time, stop);
+                _hasMadeRoom = waited >= MaxIdleWait;
+            }
         }
     }
 }
