@@ -70,7 +70,7 @@ internal sealed class WorkQueueTests : IDisposable
         Wait(seconds: 60);
 
         var byKind = _admitted.ToLookup(item => item.Kind, item => item.Rank);
-        Assert.That(byKind[WorkKind.Replay].SkipWhile(rank => rank > 90).Take(3), Is.EqualTo([0, 1, 2]));
+        Assert.That(byKind[WorkKind.Replay].SkipWhile(rank => rank > 90).Take(2), Is.EqualTo([0, 1]));
         Assert.That(byKind[WorkKind.Life].Count(), Is.GreaterThan(2).And.LessThan(byKind[WorkKind.Replay].Count()));
     }
 

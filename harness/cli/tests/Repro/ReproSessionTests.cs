@@ -232,7 +232,7 @@ internal sealed class ReproSessionTests
             Compare = async (_, _, _, _) =>
             {
                 await stop.CancelAsync();
-                return new("old", "new", 1);
+                return Equal;
             },
         };
 
