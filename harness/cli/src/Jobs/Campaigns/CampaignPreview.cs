@@ -16,9 +16,10 @@ internal static class CampaignPreview
         var minutes = (total < 10 ? Math.Ceiling(2 * total) / 2 : Math.Ceiling(total))
             .ToString(CultureInfo.InvariantCulture);
         var jobs = order.Jobs > 1 ? $", up to {order.Jobs} at a time" : "";
-        var budget = order.Budget == Timeout.InfiniteTimeSpan
+        var deadline = SortingTime.FindDeadline(order);
+        var budget = deadline == Timeout.InfiniteTimeSpan
             ? ""
-            : string.Create(CultureInfo.InvariantCulture, $", and at most {order.Budget.TotalMinutes:0.#} min");
+            : string.Create(CultureInfo.InvariantCulture, $", and at most {deadline.TotalMinutes:0.#} min");
         var stored = isStored ? "; the base's answers are stored" : "";
         var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
             : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"

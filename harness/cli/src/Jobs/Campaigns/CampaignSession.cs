@@ -70,7 +70,8 @@ internal static class CampaignSession
             ComparisonFile.WriteAll(folder.Root, []);
 
         output = TextWriter.Synchronized(output);
-        using var queue = MachineQueue.Open(order.Budget, order.Store, output, signals.Stop, clock.Elapsed);
+        var deadline = SortingTime.FindDeadline(order, clock.Elapsed);
+        using var queue = MachineQueue.Open(deadline, order.Store, output, signals.Stop, clock.Elapsed);
         using var runner = new StageRunner(order, folder, queue, output, signals)
         {
             Journal = journal,

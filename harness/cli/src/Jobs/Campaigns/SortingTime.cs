@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -19,8 +20,14 @@ internal static class SortingTime
     /// <summary>Enough to prove one regression.</summary>
     private static readonly TimeSpan OneProof = TimeSpan.FromMinutes(4);
 
+    /// <summary>Returns the time of the whole command. A budget too short to share is left to the runs.</summary>
+    /// <param name="spent">The time that the command has taken to prepare.</param>
+    public static TimeSpan FindDeadline(CampaignOrder order, TimeSpan spent = default) =>
+        IsTooShort(order) ? spent + order.Budget + OneProof + MachineQueue.FindEnding(OneProof) : order.Budget;
+
     /// <summary>Returns the time that a night's runs always leave to their repeats on an earlier build.</summary>
     public static TimeSpan FindFixedPart(CampaignOrder order) => !order.Campaign.FillsBudget ? TimeSpan.Zero
+        : IsTooShort(order) ? OneProof
         : new[] { order.Budget * FixedShare, new[] { OneProof, order.Budget / 4 }.Min() }.Max();
 
     /// <summary>Returns the part of the budget that the causes found so far take from the runs.</summary>
@@ -41,4 +48,7 @@ internal static class SortingTime
            where !same.Any(one => CauseGravity.IsGrave(one.Cause))
            select same.MaxBy(one => one.Cause.Violations / one.Run.Entry.Seconds),
     ];
+
+    private static bool IsTooShort(CampaignOrder order) => order is { Campaign.FillsBudget: true, LastGood: not null }
+        && order.Budget > TimeSpan.Zero && order.Budget < OneProof / 2;
 }

@@ -62,7 +62,8 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
         if (order.Budget != Timeout.InfiniteTimeSpan)
         {
             var spare = stages.Where(stage => stage.Duration == TimeSpan.Zero).Sum(one => one.Reserve.TotalSeconds);
-            var left = new RunBudget(order, finished, order.Budget, TimeProvider.System).UntilEnd.TotalSeconds;
+            var whole = SortingTime.FindDeadline(order);
+            var left = new RunBudget(order, finished, whole, TimeProvider.System).UntilEnd.TotalSeconds;
             seconds = order.Campaign.FillsBudget ? Math.Max(0, left - spare) : Math.Min(seconds, left);
         }
 
