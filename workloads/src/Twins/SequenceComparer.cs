@@ -99,7 +99,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         Count(trial);
         if (trial.IsEqual)
             pair.Stored?.Add(StoredAnswers.Identify(trial.Sequence), trial.Baseline);
-        string? fork = null;
+        var (rows, forks) = (trial.Sequence.Requests, new List<Request>());
         foreach (var at in trial.Findings)
         {
             var end = 0;
@@ -110,13 +110,13 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
             // Later differences are meaningless once only one build has executed a request.
             var result = await suspects.ExamineAsync(suspect, stop);
             if (result == ReplayResult.Repeated && suspect.Forks && !suspect.Actual.IsLost && !suspects.HasUnexcusable)
-                fork = trial.Sequence.Requests[at].Name;
+                forks = [.. trial.ListForks(rows[at].Name).Select(one => rows[one])];
             if (result == ReplayResult.NotRepeated || suspect.Forks || suspect.Actual.IsLost)
                 break;
         }
 
-        if (fork is not null)
-            await Refusals.CheckAsync(trial, stop);
+        if (forks is [var fork, ..])
+            await Refusals.CheckAsync(trial, fork.Name, stop);
 
         if (trial.SetupFailure is null)
             RecordLoss(trial);
@@ -124,7 +124,9 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
             GiveUpRoute(trial);
 
         // A fork, or a write that is known to differ, would hide the other causes in its sequence.
-        var rest = sequence.Without(request => request.Name == fork || suspects.IsWriter(request));
+        var rest = forks is []
+            ? sequence.Without(suspects.IsWriter)
+            : sequence.Without(request => forks.Exists(one => ReferenceEquals(one, request)));
         if (rest.Requests.Length < sequence.Requests.Length && Enumerable.Range(0, trial.Comparable).Any(trial.Differs))
             await CompareAsync(rest, stop);
         return trial;

@@ -13,6 +13,9 @@ internal sealed record Suspect(Trial Trial, int At)
     /// <summary>The operation that made the two builds' stored data diverge, if other reads identify it.</summary>
     public string? Writer { get; init; }
 
+    /// <summary>Whether the <see cref="Writer"/> is an earlier request, and not this one.</summary>
+    public bool FollowsWriter { get; init; }
+
     public Opinion Opinion { get; init; } = new();
 
     /// <summary>
@@ -60,11 +63,13 @@ internal sealed record Suspect(Trial Trial, int At)
 
     /// <summary>
     /// Whether a value is missing or altered, or a write has left another one, and no referee sides with the candidate.
-    /// A model that allows a choice of values does not explain fewer of them.
+    /// A model that allows a choice of values does not explain fewer of them. A refusal that follows from other
+    /// contents is no new guard.
     /// </summary>
     public bool HasOtherValues => !Opinion.IsCure && (Opinion.IsPlausible
         ? LosesValue && StoredValues.List(Trial.Swap(), At).Count < StoredValues.List(Trial, At).Count
-        : LosesValue || (Writer is not null && new Suspect(Trial.Swap(), At).LosesValue));
+        : LosesValue || (Writer is not null
+            && (new Suspect(Trial.Swap(), At).LosesValue || (FollowsWriter && Forks && Actual.IsError))));
 
     /// <summary>A rejected reply is grave if it shows other contents. A missing value needs a model's word.</summary>
     public Severity Severity => Opinion switch

@@ -229,7 +229,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     {
         var shrunk = await pair.ShrinkAsync(suspect, stop);
         if (!shrunk.Actual.IsLost)
-            shrunk = shrunk with { Writer = await pair.FindWriterAsync(shrunk, _firstExamples, stop) };
+            shrunk = await pair.AddWriterAsync(shrunk, _firstExamples, stop);
         var opinion = await _fixes.AskAsync(shrunk, stop);
         if (opinion is { ConfirmedBy: null, Fixes: null } && !shrunk.Actual.IsLost && judge.FixedIds.Any()
             && (await _returns.AskAsync(shrunk, stop)).Fixes is { } id

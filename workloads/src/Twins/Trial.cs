@@ -29,6 +29,10 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
 
     public bool Differs(int at) => at < Comparable && !Baseline[at].Matches(Candidate[at]);
 
+    /// <summary>Lists the indexes of the requests of one name that only one build has carried out.</summary>
+    public IEnumerable<int> ListForks(string name) => Enumerable.Range(0, Comparable)
+        .Where(at => Sequence.Requests[at].Name == name && Baseline[at].IsSuccess != Candidate[at].IsSuccess);
+
     public bool EndsBoth(int at) =>
         Baseline.ElementAtOrDefault(at)?.Exit is not null && Candidate.ElementAtOrDefault(at)?.Exit is not null;
 

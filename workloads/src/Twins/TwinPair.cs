@@ -223,10 +223,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// Finds the first request after which the builds' stored data differs. Avoids read commands already seen to
+    /// Adds the first request after which the builds' stored data differs. Avoids read commands already seen to
     /// differ, since their own behavior may have changed.
     /// </summary>
-    public async Task<string?> FindWriterAsync(Suspect suspect, IEnumerable<Suspect> known, CancellationToken stop)
+    public async Task<Suspect> AddWriterAsync(Suspect suspect, IEnumerable<Suspect> known, CancellationToken stop)
     {
         var doubted = known.Where(one => one.Writer is null).Append(suspect).Select(one => one.Actual.Sent.Operation);
         var reads = suspect.Sequence.FinalReads.RemoveAll(read => doubted.Contains(read.Operation));
@@ -236,10 +236,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             var trial = await SendAsync(suspect.Sequence with { Requests = [.. writes, .. reads] }, stop);
             if (Enumerable.Range(count, reads.Length)
                 .Any(at => trial.Differs(at) && !(trial.Baseline[at].IsError && trial.Candidate[at].IsError)))
-                return writes.LastOrDefault()?.Operation;
+                return suspect with { Writer = writes.LastOrDefault()?.Operation, FollowsWriter = count <= suspect.At };
         }
 
-        return null;
+        return suspect with { Writer = null };
     }
 
     private async Task<Trial> SendToBothAsync(RequestSequence sequence, CancellationToken stop)

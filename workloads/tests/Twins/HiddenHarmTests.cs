@@ -40,6 +40,42 @@ internal sealed class HiddenHarmTests
     }
 
     [Test]
+    public async Task The_effect_of_a_refusal_shows_without_a_final_read()
+    {
+        var candidate = new SetStore { Error = Refuse("ERR too loud"), ClearsOn = "TUNE" };
+
+        var report = await CompareAsync(new(), candidate, Table.Replace("last", "first", StringComparison.Ordinal));
+
+        Assert.That(report.FindBroken()?.Operation, Is.EqualTo("SMEMBERS"));
+    }
+
+    [Test]
+    public async Task A_refusal_that_follows_from_other_contents_is_no_new_guard()
+    {
+        const string Twice = """
+            protocol redis
+            section sets
+            first SADD ${ns} needle
+            first TUNE ${ns} once
+            first TUNE ${ns} twice
+            last SCARD ${ns}
+            section read
+            first SADD ${ns} needle
+            last SMEMBERS ${ns}
+            """;
+        Request? previous = null;
+        var candidate = new SetStore
+        {
+            ClearsOn = "TUNE",
+            Answer = row => (previous, previous = row) is ({ Operation: "TUNE" }, { Operation: "TUNE" })
+                ? new JsonObject { ["error"] = "ERR it is gone" }
+                : null,
+        };
+
+        Assert.That(Approve(await CompareAsync(new(), candidate, Twice)).Verdict, Is.EqualTo(Verdict.Invalid));
+    }
+
+    [Test]
     public async Task A_write_that_is_now_refused_is_not_missed()
     {
         var report = await CompareAsync(new() { ClearsOn = "TUNE" }, new() { Error = Refuse("ERR too loud") });
@@ -80,10 +116,10 @@ internal sealed class HiddenHarmTests
     private static TwinReport Approve(TwinReport report) =>
         new ApprovedChanges("file", new ApprovedChanges("file", "").Update(report, addsLooser: false)).ApplyTo(report);
 
-    private static Task<TwinReport> CompareAsync(SetStore baseline, SetStore candidate)
+    private static Task<TwinReport> CompareAsync(SetStore baseline, SetStore candidate, string table = Table)
     {
         var (reader, time) = (new TableReader(), new FakeTimeProvider());
-        reader.Add("table", Table);
+        reader.Add("table", table);
         var pair = new TwinPair(baseline, candidate, time);
         var comparison = new TwinComparison(pair, reader.Tables, time) { EndsWhenSent = true };
         return comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, default);
