@@ -22,6 +22,16 @@ internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
             step.Outcome.Add(LifeOutcome.Violations, LifeViolations.NotServing);
         if (step.IsStalled)
             return;
+
+        // Other lives may call too early, or with a spent budget, so that an error is right.
+        if (step.Life is { Step.Action: ClusterStep.Rewrite, EncryptsStorage: true, Fault: null }
+            && step.Life.Has("fill") && !step.Rewritten.Contains(step.Subject) && !step.Outcome.IsUnsupported)
+        {
+            step.Outcome.Add(LifeOutcome.Violations, LifeViolations.RewriteFails);
+            foreach (var error in step.Outcome[LifeOutcome.Answer].Where(one => one != LifeOutcome.Accepted))
+                step.Outcome.Evidence.AddFailure("rewrite", error);
+        }
+
         foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsMember))
         {
             var disk = node == step.Subject ? subject : Decode(step.State.Images[at]);

@@ -19,6 +19,7 @@ internal static class LifeViolations
     public const string BudgetExceeded = "budget-exceeded", BackupMisjudged = "backup-misjudged";
     public const string RowChanged = "row-changed", DamageUnreported = "damage-unreported";
     public const string StaleStatus = "stale-status", Unconfirmed = "leader-unconfirmed";
+    public const string RewriteFails = "rewrite-fails";
 
     private static readonly FindingKind[] OfKeyOperations =
     [
@@ -48,6 +49,7 @@ internal static class LifeViolations
         (PeerStops, StopsNodes, "the other, undamaged node exits or refuses to start"),
         (Crashes, StopsNodes, "a node crashes on bad input"),
         (NotServing, StopsNodes, "an undamaged node does not serve"),
+        (RewriteFails, StopsNodes, "a rewrite of undamaged rows ends with an error"),
         (ChangedTwice, WrongAnswer, "two overlapping calls both say that they made one change"),
         (Unconfirmed, WrongAnswer, "a leader that is cut off accepts a key change"),
         (StaleStatus, WrongAnswer, "a status has the old key, and an index that covers the rotation"),
@@ -74,6 +76,7 @@ internal static class LifeViolations
         BackupMisjudged => "a backup passes if it can be restored",
         RowChanged => "every version of every key keeps its value, deletion and expiry",
         DamageUnreported => "a rewrite reports a row that it cannot read",
+        RewriteFails => "a rewrite copes with every kind of row",
         Unconfirmed => "a leader answers a key change only after a quorum has confirmed that it leads",
         StaleStatus => "a status has every key change up to its index",
         KeyOnDisk => "keys are only stored wrapped",

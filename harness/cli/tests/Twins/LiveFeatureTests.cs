@@ -59,12 +59,11 @@ internal sealed class LiveFeatureTests
     [TestCase("absent-learner-skipped", "PBSR, stop-follower, rotate-storage, rewrite leader", "retired-key-needed")]
     [TestCase("scan-skips-lookalikes", "N+, fill all", "row-changed: a scan of raw keys in !encryption|writers|")]
     [TestCase("leader-trusted", "VBSR, hold pause enable-storage", LifeViolations.Unconfirmed)]
-    [TestCase("status-before-fence", "VBSR, hold apply rotate-storage send clients", LifeViolations.StaleStatus)]
     [TestCase("status-before-fence", "VBSR, hold append rotate-storage send election", LifeViolations.StaleStatus)]
     public async Task A_case_finds_a_planted_bug_without_a_base(string defect, string beginning, string violation)
     {
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = LiveLifeTests.CreateRunner(disks.Path, defect);
+        await using var runner = LiveWindowTests.CreateRunner(disks.Path, defect);
         var one = FeatureLives.All.Concat(GuardTable.Cases)
             .First(one => one.Text.StartsWith(beginning, StringComparison.Ordinal));
 

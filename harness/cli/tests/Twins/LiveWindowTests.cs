@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
 
@@ -12,6 +13,12 @@ namespace Elastickv.Jepsen.Cli.Tests.Twins;
 internal sealed class LiveWindowTests
 {
     private const string Encrypted = "voters, bootstrap, enable-storage";
+
+    /// <summary>Plants the defect through the environment, which also knows the past bugs.</summary>
+    public static LifeRunner CreateRunner(string folder, string defect) => LifeSession.CreateRunner(
+        Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null),
+        RandomPlans.Defaults with { NodeEnv = RandomPlans.Defaults.NodeEnv.Add("ELASTICKV_DEFECT", defect) },
+        folder);
 
     /// <summary>Each defect is a bug that elastickv once had. Only one of the two builds shows the sign.</summary>
     [TestCase("rewrites-unregistered", $"{Encrypted}, hold request rotate-storage send rewrite", "the rewrite waits")]
@@ -44,10 +51,7 @@ internal sealed class LiveWindowTests
     private static async Task<LifeOutcome> RunAsync(string life, string defect)
     {
         using var disks = TemporaryFolder.Create("lives");
-        await using var runner = LifeSession.CreateRunner(
-            Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null),
-            RandomPlans.Defaults with { NodeEnv = RandomPlans.Defaults.NodeEnv.Add("ELASTICKV_DEFECT", defect) },
-            disks.Path);
+        await using var runner = CreateRunner(disks.Path, defect);
         return await runner.RunAsync(Life.Parse(life), TrialKind.First, CancellationToken.None);
     }
 }

@@ -51,7 +51,7 @@ internal static class UpstreamNodeDefects
     public static ImmutableArray<Plantable> AtPoints { get; } =
         [new GuardBeforeStoreRecovery(), new StoreAheadOfLog(), new TemporaryStoreKept(), new EmptyLogNotFounded()];
 
-    /// <summary>Bugs that elastickv has fixed. Each shows only while an operation is held open.</summary>
+    /// <summary>Bugs that elastickv has fixed. Each shows only in a life, such as a window.</summary>
     public static ImmutableArray<Plantable> Past { get; } =
     [
         new RewritesUnregistered(),
