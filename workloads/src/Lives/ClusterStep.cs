@@ -75,7 +75,7 @@ internal abstract record ClusterStep
     /// <summary>Writes more rows than one batch of a rewrite holds.</summary>
     public sealed record Fill : ClusterStep;
 
-    /// <summary>Writes the <see cref="RowKinds"/>.</summary>
+    /// <summary>Writes every kind of row in every protocol.</summary>
     public sealed record FillAll : ClusterStep;
 
     /// <summary>Sends the last accepted bootstrap or rotation again.</summary>

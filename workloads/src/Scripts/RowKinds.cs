@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 
-namespace Elastickv.Jepsen.Workloads.Lives;
+namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>The requests with which the step <c>fill all</c> stores every kind of row, and reads them back.</summary>
 /// <remarks>
