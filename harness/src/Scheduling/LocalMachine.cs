@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Scheduling;
 internal sealed class LocalMachine(
     IEnumerable<MachineResource> resources, KernelCounters kernel, Action<string> print) : IMachine
 {
-    /// <summary>The part of a resource that work may plan to take. Captures, copies and reports need the rest.</summary>
+    /// <summary>The part of a resource that work may take. Captures, copies and reports need the rest.</summary>
     private const double UsableShare = 0.8;
 
     private readonly List<MachineResource> _resources = [.. resources.Where(one => !one.IsPerProcess)];

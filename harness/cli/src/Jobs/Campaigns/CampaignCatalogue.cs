@@ -41,7 +41,7 @@ internal static class CampaignCatalogue
     /// <summary>The duration of a workload-coverage plan, in seconds.</summary>
     private const int WorkloadTimeLimit = 30;
 
-    /// <summary>The default deadline of a pull request. A slow machine without a stored base needs most of it.</summary>
+    /// <summary>The default deadline of a pull request. A slow machine needs it if no base is stored.</summary>
     public static readonly TimeSpan PullRequestBudget = TimeSpan.FromMinutes(20);
 
     /// <summary>

@@ -40,9 +40,9 @@ internal static class CostEstimator
     }
 
     /// <summary>
-    /// Checks whether the remaining rounds might show a regression. After half of the time, that needs a ratio beyond its
-    /// limit by a third of its margin of error, since twice the rounds narrow the margin only to 0.7. Before that, the
-    /// ratio may still move further, so it is enough that it is within half of its margin from the limit.
+    /// Checks whether the remaining rounds might show a regression. After half of the time, that needs a ratio beyond
+    /// its limit by a third of its margin of error, since twice the rounds narrow the margin only to 0.7. Before that,
+    /// the ratio may still move further, so it is enough that it is within half of its margin from the limit.
     /// </summary>
     /// <param name="done">The share of the time that has passed.</param>
     public static bool MayExceedBudget(IEnumerable<CostMeasure> measures, List<LoadPair> rounds, double done) =>

@@ -229,7 +229,8 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         }
 
         var isWhole = scenarios.ToLookup(one => one.Result.MissingFaults is []);
-        var passed = string.Join(", ", isWhole[true].Select(one => one.Name).Prepend("the comparison with the old one"));
+        var passed =
+            string.Join(", ", isWhole[true].Select(one => one.Name).Prepend("the comparison with the old one"));
         var gaps = string.Join(", ", isWhole[false].Select(one =>
             $"{one.Name} (no {string.Join(" or ", one.Result.MissingFaults)} could be made)"));
         session.End($"FIXED: {gone[0].Id} is gone, and the new build passes {passed}"

@@ -116,9 +116,6 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         return result.Verdict;
     }
 
-    /// <summary>Prints a line from time to time, until the result is disposed.</summary>
-    public ITimer StartHeartbeat(Func<string> describe) => Heartbeat.Start(_ => describe(), output, seconds: 30);
-
     public void End(string text) => PrintWrapped($"{text.TrimEnd('.')}.{Mark}");
 
     private static string NameStatus(KnownIssue issue, ReproResult result) => result.Verdict switch

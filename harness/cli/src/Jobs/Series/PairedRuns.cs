@@ -220,7 +220,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         { Status: CauseStatus.Fixed } when !IsTested =>
             (Verdict.Valid, "fixed, but every run left a check unknown, so CI will exit with 2"),
         { Status: CauseStatus.Fixed } => (Verdict.Valid, "fixed"),
-        _ when OnlyBugs.Count > 0 && _base is [] => (Verdict.Valid, "its accepted bugs were not looked for in the base"),
+        _ when OnlyBugs.Count > 0 && _base is [] =>
+            (Verdict.Valid, "its accepted bugs were not looked for in the base"),
         _ => (Verdict.Valid, "the candidate is no worse than the base"),
     };
 
