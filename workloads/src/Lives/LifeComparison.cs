@@ -114,6 +114,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         await ForEachAsync(
             examples, one => one.Life, (one, lane) => RunExampleAsync(one.Line, one.Life, findings, lane), isDue: true);
         await RunListedAsync(LifeBugs.ListShortest(bugs.Closed), isDue: true);
+
+        // The harm of a fix most likely lies in the state that it opens.
+        await RunListedAsync(_opened.ListLives());
         await ForEachAsync(Life.Worlds.Select(Life.Parse), start => start, (start, lane) => ExtendAsync([start], lane));
         var required = new Lazy<Task>(() => LastTier > 0 ? _work.Start(RunRequiredAsync) : Task.CompletedTask);
         while (Coverage.Tier <= LastTier && await ExploreAsync(required))

@@ -24,6 +24,7 @@ internal sealed class OpenedStates
     /// <summary>The shortest life that has opened each state, by the base's words and the phase.</summary>
     private readonly OrderedDictionary<(string Refusal, string State), Life> _opened = [];
 
+    private readonly HashSet<(string Refusal, string State)> _attacked = [];
     private readonly HashSet<string> _passed = new(StringComparer.Ordinal);
 
     /// <summary>Notes a trial. Those of a life must come in the order of its steps.</summary>
@@ -46,7 +47,10 @@ internal sealed class OpenedStates
         }
     }
 
-    /// <summary>Lists the lives that attack the states, those with encrypted data and without damage first.</summary>
+    /// <summary>
+    /// Lists the lives that attack the states, those with encrypted data and without damage first. A later call leaves
+    /// out the states of an earlier one.
+    /// </summary>
     public List<Life> ListLives()
     {
         lock (_opened)
@@ -54,9 +58,9 @@ internal sealed class OpenedStates
             return
             [
                 .. _opened.OrderBy(one => (one.Value.IsDamaged, !one.Value.EncryptsStorage, one.Value.Depth))
-                    .GroupBy(one => one.Key.Refusal, one => one.Value, StringComparer.Ordinal)
+                    .GroupBy(one => one.Key.Refusal, StringComparer.Ordinal)
                     .SelectMany(same => same.Take(MaxOfOneRefusal).Index()).OrderBy(one => one.Index).Take(MaxStates)
-                    .SelectMany(one => Attack(one.Item)),
+                    .Where(one => _attacked.Add(one.Item.Key)).SelectMany(one => Attack(one.Item.Value)),
             ];
         }
     }

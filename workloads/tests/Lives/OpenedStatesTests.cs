@@ -23,14 +23,17 @@ internal sealed class OpenedStatesTests
         var attacks = states.ListLives().ConvertAll(life => $"{life}"[(Opened.Length + 2)..]);
         string[] some = ["old sidecar @3", "delete sidecar", "delete store", "restart"];
         Assert.That(attacks, Is.Empty.Or.SupersetOf(some));
+        Assert.That(states.ListLives(), Is.Empty);
         return attacks is not [];
 
         static LifeOutcome End(string status) => new LifeOutcome().Add(LifeOutcome.Status, status);
     }
 
-    [TestCase(false, ExpectedResult = false)]
-    [TestCase(true, ExpectedResult = true)]
-    public async Task<bool> A_fix_fails_for_the_harm_in_the_state_that_it_opens(bool isHarmful)
+    [TestCase(false, false, ExpectedResult = false)]
+    [TestCase(false, true, ExpectedResult = false)]
+    [TestCase(true, false, ExpectedResult = true)]
+    [TestCase(true, true, ExpectedResult = true)]
+    public async Task<bool> A_fix_fails_for_the_harm_in_the_state_that_it_opens(bool isHarmful, bool isRecorded)
     {
         var old = When(IsOpened, LifeOutcome.Status, NoRow);
         var now = When(
@@ -38,7 +41,7 @@ internal sealed class OpenedStatesTests
             LifeOutcome.Violations,
             LifeViolations.StorageNonce);
 
-        var report = await CompareAsync(old, now, listed: "U-06", isRecorded: false);
+        var report = await CompareAsync(old, now, listed: "U-06", isRecorded: isRecorded);
 
         Assert.That(report.Verdict == Verdict.Invalid, Is.EqualTo(isHarmful), report.FormatHeadline());
         return report.FindBroken()?.Violation == LifeViolations.StorageNonce;
