@@ -49,8 +49,7 @@ internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinD
     {
         var (first, seen) = (Lines[0], Find(Lines[0]));
         var (before, now) = ApprovalWords.Contrast(first, seen);
-        var others = Lines.Skip(1).Select(line => ApprovalWords.Contrast(line, Find(line)))
-            .Select(sides => $"Where it was {sides.Before}");
+        var others = Lines.Skip(1).Select(line => ApprovalWords.Contrast(line, Find(line)).Before);
         IEnumerable<string>[] parts =
         [
             TextLayout.Break(ApprovalLine.Clean(Title), Width),
@@ -59,7 +58,7 @@ internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinD
             Section("Now:", [now]),
             Section("From the logs:", first.Direction == Direction.Changed ? [] : ListLogs(seen)),
             Section("All cases that this approves:", Limit([.. ListCases(first)], MaxCases)),
-            Section("The same refusal also takes the place of others:", others),
+            Section("The new error also replaces these, for input that was already refused:", others),
             Section("Does it weaken a guard?", [ApprovalWords.Assess(Lines, seen)]),
             [ReasonTitle, .. Reason.DefaultIfEmpty(NoReason).Select(text => $"  {text}")],
             [LinesTitle, .. Lines.Select(line => $"{line}")],
