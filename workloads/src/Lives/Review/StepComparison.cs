@@ -38,7 +38,7 @@ internal sealed partial class StepComparison
     private static partial Regex Value { get; }
 
     /// <summary>Matches the leftovers that are not the sidecar's content.</summary>
-    [GeneratedRegex("^(the file|exit code) ", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    [GeneratedRegex("^(the file|exit code) ", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex FileOrCode { get; }
 
     /// <param name="keysBefore">The candidate's <see cref="DigestKeys"/> before the step; null if unknown.</param>
