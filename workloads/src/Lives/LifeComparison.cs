@@ -79,7 +79,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
     public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
     {
-        using var work = _work = new(stop);
+        using var work = new WorkGroup(stop);
+        _work = work;
         var findings = new LifeFindings(bugs, Approvals);
         var report = new LifeReport(findings, empty, Approvals) { KeepFiles = trial => Log?.KeepFiles(trial) };
         _replays = new LifeReplays(findings, report, lanes, Record, Print) { Proven = Proven, Sighted = Sighted };
@@ -157,8 +158,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     private async Task RunCaseAsync(Life life, GuardCase? guard, LifeLane lane)
     {
         var after = guard?.Phase.Depth ?? -1;
-        var trials = await _replays.RunStepsAsync(life, after, lane, Stop, MayBeDisturbed)
-            ?? await _replays.RunStepsAsync(life, after, lane, Stop, _ => false);
+        var trials = await _replays.RunStepsAsync(life, after, lane, MayBeDisturbed, Stop)
+            ?? await _replays.RunStepsAsync(life, after, lane, _ => false, Stop);
         var last = trials![^1];
         _ = _work.Start(async () =>
         {
@@ -176,7 +177,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// <summary>Runs the example of an approval. It is checked once the other lines are known to count.</summary>
     private async Task RunExampleAsync(ApprovalLine line, Life example, LifeFindings findings, LifeLane lane)
     {
-        await _replays.RunStepsAsync(example, after: -1, lane, Stop, _ => false);
+        await _replays.RunStepsAsync(example, after: -1, lane, _ => false, Stop);
         for (var count = 1; count < MaxExampleTrials && findings.IsShown(line) == false; count++)
             await _replays.RunAsync(example, TrialKind.Replay, lane, Stop);
     }

@@ -61,7 +61,7 @@ internal sealed class LifeReplays(
     /// <param name="isDisturbed">Tells whether to forget trials that show no harm and were not starved.</param>
     /// <returns>The trials, or null if they are forgotten.</returns>
     public async Task<List<LifeTrial>?> RunStepsAsync(
-        Life whole, int after, LifeLane lane, CancellationToken stop, Predicate<List<LifeTrial>> isDisturbed)
+        Life whole, int after, LifeLane lane, Predicate<List<LifeTrial>> isDisturbed, CancellationToken stop)
     {
         var kept = 0;
         var trials = await lane.RunStepsAsync(whole, after, stop, all =>
@@ -200,7 +200,7 @@ internal sealed class LifeReplays(
         foreach (var shortest in LifeBugs.ListShortest([issue]))
         {
             await using var loan = await lanes.BorrowForReplayAsync(shortest, rank: 0, stop);
-            await RunStepsAsync(shortest, after: -1, loan.Lane, stop, _ => false);
+            await RunStepsAsync(shortest, after: -1, loan.Lane, _ => false, stop);
             while (findings.MayProveFix(issue, shortest))
                 await RunAsync(shortest, TrialKind.Replay, loan.Lane, stop);
         }

@@ -144,10 +144,10 @@ internal sealed partial class RowKinds(int depth)
             Call("ListObjectsV2"),
             "name-a.name-b.");
 
-        Call Call(string operation, string? key = null, string? body = null) => Http(
+        Call Call(string operation, string? name = null, string? body = null) => Http(
             RequestTable.S3,
             operation,
-            new JsonObject { ["Bucket"] = $"kinds-{depth}-bucket", ["Key"] = key, ["Body"] = body }.ToJsonString());
+            new JsonObject { ["Bucket"] = $"kinds-{depth}-bucket", ["Key"] = name, ["Body"] = body }.ToJsonString());
     }
 
     /// <summary>A receipt is a write, so only the disk shows the message's body.</summary>
