@@ -19,7 +19,8 @@ internal sealed class FilledRows(StepContext step)
     public async Task WriteAsync()
     {
         var kinds = new RowKinds(step.Life.Depth);
-        var last = (Name: "a string", Call: new RowKinds.Call(RequestTable.Redis, "SET", kinds.Key, kinds.Secret));
+        var last =
+            (Name: "a string", Call: new RowKinds.Call(RequestTable.Redis, "SET", kinds.SecretKey, kinds.Secret));
         foreach (var (name, call) in kinds.All.SelectMany(kind => kind.Writes, (kind, call) => (kind.Name, call))
             .Append(last))
         {
@@ -33,7 +34,7 @@ internal sealed class FilledRows(StepContext step)
             return;
         }
 
-        var audit = step.State.Audit.Acknowledge(kinds.Key, Encoding.ASCII.GetBytes(kinds.Secret));
+        var audit = step.State.Audit.Acknowledge(kinds.SecretKey, Encoding.ASCII.GetBytes(kinds.Secret));
         step.State = step.State with { Audit = audit };
     }
 
@@ -41,7 +42,7 @@ internal sealed class FilledRows(StepContext step)
     {
         var filled = step.Life.ListPrefixes().Where(life => life.Step.Action is ClusterStep.FillAll)
             .Select(life => new RowKinds(life.Depth))
-            .Where(kinds => step.State.Audit.Written.Any(written => written.Key == kinds.Key));
+            .Where(kinds => step.State.Audit.Written.Any(written => written.Key == kinds.SecretKey));
         foreach (var kind in filled.SelectMany(kinds => kinds.All).TakeWhile(_ => !step.IsStalled))
             await CheckAsync(kind);
     }

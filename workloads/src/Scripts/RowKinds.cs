@@ -22,7 +22,7 @@ internal sealed partial class RowKinds(int depth)
     private const int LargeMarks = 2000, LongKey = 2000;
 
     /// <summary>The key under which a life's audit knows <see cref="Secret"/>.</summary>
-    public string Key => $"s.{depth}-all";
+    public string SecretKey => $"s.{depth}-all";
 
     /// <summary>The beginning of every mark that must not be readable after a cutover.</summary>
     public string Secret { get; } = Convert.ToHexString(LifeKeys.Derive($"all {depth}"))[..32];
@@ -144,10 +144,10 @@ internal sealed partial class RowKinds(int depth)
             Call("ListObjectsV2"),
             "name-a.name-b.");
 
-        Call Call(string operation, string? name = null, string? body = null) => Http(
+        Call Call(string operation, string? key = null, string? body = null) => Http(
             RequestTable.S3,
             operation,
-            new JsonObject { ["Bucket"] = $"kinds-{depth}-bucket", ["Key"] = name, ["Body"] = body }.ToJsonString());
+            new JsonObject { ["Bucket"] = $"kinds-{depth}-bucket", ["Key"] = key, ["Body"] = body }.ToJsonString());
     }
 
     /// <summary>A receipt is a write, so only the disk shows the message's body.</summary>
