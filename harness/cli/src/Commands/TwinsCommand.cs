@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;

@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tests.Repository;

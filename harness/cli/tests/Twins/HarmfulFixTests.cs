@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
-using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Lives;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
-using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Judging;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Scheduling;

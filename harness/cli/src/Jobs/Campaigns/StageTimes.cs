@@ -24,7 +24,7 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
     private const int MaxSamples = 5;
 
     /// <summary>Whether the base's answers were stored when the campaign began.</summary>
-    public bool IsStored { get; } = baseFolder is not null && stages.Any(stage => stage.IsShortenedBy(baseFolder));
+    public bool IsStored { get; } = baseFolder is { } folder && stages.Any(stage => stage.IsShortenedBy(folder));
 
     private string? File => baseFolder is null ? null : Path.Combine(baseFolder, $"times-{HashConditions()}.jsonl");
 

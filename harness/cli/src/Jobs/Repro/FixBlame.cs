@@ -1,6 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;

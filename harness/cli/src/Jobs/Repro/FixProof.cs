@@ -110,7 +110,8 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var ended = new ConcurrentDictionary<string, ReproResult>(StringComparer.Ordinal);
         parts.Scenarios.Measure = () => WorkShare.Of(ended.Count, plan.Scenarios.Count, "scenarios");
         var comparing = work.Start(CompareAsync);
-        plan.Scenarios.ForEach(scenario => work.Start(() => RunScenarioAsync(scenario)));
+        foreach (var scenario in plan.Scenarios)
+            _ = work.Start(() => RunScenarioAsync(scenario));
         await work.TryWaitAsync();
 
         if (report?.FindBroken() is { } broken)

@@ -1,7 +1,6 @@
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
-using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;

@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
-using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;

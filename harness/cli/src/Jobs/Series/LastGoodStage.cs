@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
-using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans.Faults;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
-using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 

@@ -1,13 +1,7 @@
-using Elastickv.Jepsen.Checker.Formats.Json;
-using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Processes;
-using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
-using Elastickv.Jepsen.Workloads.Lives;
-using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
 
