@@ -219,16 +219,14 @@ internal sealed class ReproSessionTests
             + "FAIL: U-70 is back; 1 still there, 1 gone.\n$"));
     }
 
-    [TestCase(true)]
-    [TestCase(false)]
-    public async Task A_proof_that_is_stopped_after_its_comparison_has_passed_is_unknown(bool runsBeside)
+    [Test]
+    public async Task A_proof_that_is_stopped_between_its_comparison_and_its_scenarios_is_unknown()
     {
         using var stop = new CancellationTokenSource();
         await using var output = new StringWriter();
         var build = new Build("", Verdict.Valid);
         var proof = new FixProof(new(build, output, stop.Token), build, new Build("U-70", Verdict.Valid), stop.Token)
         {
-            RunsBeside = runsBeside,
             Compare = async (_, _, _, _) =>
             {
                 await stop.CancelAsync();

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Requests;
