@@ -57,6 +57,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     public Action<string> Progress { get; init; } = _ => { };
 
+    /// <summary>Is called once only windows are left of what is required. They mostly wait.</summary>
+    public Action? LeavesRoom { get; init; }
+
     /// <inheritdoc cref="LifeReplays.Sighted"/>
     public Action<string>? Sighted { get; init; }
 
@@ -138,7 +141,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var listed = _work.Start(() => RunListedAsync(LifeBugs.ListShortest(bugs.Open)));
         await (GuardTime is null ? Task.CompletedTask : listed);
         _casesBegan = time.GetTimestamp();
-        await Task.WhenAll(RunCasesAsync(byKind[false]), windows, listed);
+        await Task.WhenAll(RunCasesAsync(byKind[false]), listed);
+        LeavesRoom?.Invoke();
+        await windows;
 
         // A change that a phase already shows hides its effects in the cases, so the phases come first.
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)
@@ -190,7 +195,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var jobs = new List<Task>();
         foreach (var item in items.TakeWhile(_ => isDue || !IsOver()))
         {
-            var loan = await lanes.BorrowAsync(findLife(item), rank: 1, Stop);
+            // A window takes ten times as long as another case, so it gets the room that those leave.
+            var life = findLife(item);
+            var loan = await lanes.BorrowAsync(life, rank: life.HasVoters ? 2 : 1, Stop);
             jobs.Add(Start(loan, () => isDue || !IsOver() ? run(item, loan.Lane) : Task.CompletedTask));
         }
 

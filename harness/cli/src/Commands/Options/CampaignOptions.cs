@@ -21,7 +21,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<string?> _budget = new("--budget")
     {
         Description = "Time limit of the whole command, such as 90s, 30m or 1h30m. [default: 1h for nightly; "
-            + "20m for pull-request, or 40m in containers, and 5m more with --diff; otherwise none]",
+            + "30m for pull-request, or 1h in containers, and 5m more with --diff; otherwise none]",
     };
 
     private readonly Option<string> _shard = new("--shard")

@@ -42,7 +42,7 @@ internal static class CampaignCatalogue
     private const int WorkloadTimeLimit = 30;
 
     /// <summary>The default deadline of a pull request. A slow machine needs it if no base is stored.</summary>
-    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromMinutes(20);
+    public static readonly TimeSpan PullRequestBudget = TimeSpan.FromMinutes(30);
 
     /// <summary>
     /// The extra pull-request budget with <c>--diff</c>, for delays and kills at instrumentation points.

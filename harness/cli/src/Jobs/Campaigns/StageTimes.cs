@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignStage> stages, string? baseFolder = null)
 {
     /// <summary>The part of a campaign's time that is left if the base's answers are stored.</summary>
-    private const double StoredShare = 0.75;
+    private const double StoredShare = 0.6;
 
     /// <summary>The part of its time that a stage adds if it runs beside another. The rest fills idle time.</summary>
     private const double BesideShare = 0.5;

@@ -25,7 +25,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     private static readonly TimeSpan NightlyTime = TimeSpan.FromMinutes(5);
 
     /// <summary>The usual time of the required lives on two cores: with processes, and in containers.</summary>
-    public static readonly TimeSpan UsualLives = TimeSpan.FromMinutes(4), ContainerLives = TimeSpan.FromMinutes(9);
+    public static readonly TimeSpan UsualLives = TimeSpan.FromMinutes(7), ContainerLives = TimeSpan.FromMinutes(9);
 
     /// <summary>The requests to send. They decide the <see cref="Scope"/>.</summary>
     public required IReadOnlyList<RequestTable> Tables { get; init; }
