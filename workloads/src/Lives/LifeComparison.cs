@@ -57,8 +57,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     public Action<string> Progress { get; init; } = _ => { };
 
-    /// <summary>Is called once only windows are left of what is required. They mostly wait.</summary>
-    public Action? LeavesRoom { get; init; }
+    /// <summary>Is called at the end of each tier.</summary>
+    public Action? TierEnded { get; init; }
 
     /// <inheritdoc cref="LifeReplays.Sighted"/>
     public Action<string>? Sighted { get; init; }
@@ -126,6 +126,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         while (Coverage.Tier <= LastTier && await ExploreAsync(required))
         {
             Coverage.Tier++;
+            TierEnded?.Invoke();
             await required.Value;
             if (LastTier > 0 && !_hasRunRequired)
                 await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && _replays.Broken == 0);
@@ -141,9 +142,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var listed = _work.Start(() => RunListedAsync(LifeBugs.ListShortest(bugs.Open)));
         await (GuardTime is null ? Task.CompletedTask : listed);
         _casesBegan = time.GetTimestamp();
-        await Task.WhenAll(RunCasesAsync(byKind[false]), listed);
-        LeavesRoom?.Invoke();
-        await windows;
+        await Task.WhenAll(RunCasesAsync(byKind[false]), windows, listed);
 
         // A change that a phase already shows hides its effects in the cases, so the phases come first.
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)

@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Cli.Tests.Twins;
 internal sealed class TwinRequestTests
 {
     [TestCase(RunSubject.ProcessDriver, 1, ExpectedResult = 1)]
-    [TestCase(RunSubject.ProcessDriver, 2, ExpectedResult = 4)]
-    [TestCase(RunSubject.ProcessDriver, 6, ExpectedResult = 6)]
+    [TestCase(RunSubject.ProcessDriver, 2, ExpectedResult = 7)]
+    [TestCase(RunSubject.ProcessDriver, 8, ExpectedResult = 8)]
     [TestCase(RunSubject.DockerDriver, 1, ExpectedResult = 1)]
     [TestCase(RunSubject.DockerDriver, 2, ExpectedResult = 9)]
     [TestCase(RunSubject.DockerDriver, 20, ExpectedResult = 20)]

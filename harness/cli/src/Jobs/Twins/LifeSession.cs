@@ -69,7 +69,7 @@ internal static class LifeSession
             Log = log,
             Approvals = approvals,
             Progress = session.Print,
-            LeavesRoom = () => session.RoomBesideLives.TrySetResult(),
+            TierEnded = () => session.BasicLives.TrySetResult(),
             Sighted = session.Sight,
             Proven = session.Prove,
         };

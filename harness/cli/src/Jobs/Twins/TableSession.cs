@@ -66,19 +66,16 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
             _requests.Measure = _comparison.Measure;
             var sendRest = await _comparison.BeginAsync(empty, session.Fit(_request.Duration), stop);
             HasBegun = true;
-            var admin = new Lazy<Task>(startAdmin);
             if (_request.LivesDuration > TimeSpan.Zero && (!_request.LeavesRoom || _request.EndsAtMinimum))
             {
-                // The other requests would take the processors from the lives, which find more for their time.
+                // The other requests would take the processors from the basic steps, which find more for their time.
                 await pair.RenewAsync();
                 admission.Dispose();
-                if (_request.LeavesRoom)
-                    _ = admin.Value;
-                await (_request.LeavesRoom ? Task.WhenAny(startLives(), session.RoomBesideLives.Task) : startLives());
+                await (_request.LeavesRoom ? Task.WhenAny(startLives(), session.BasicLives.Task) : startLives());
                 admission = await _queue.EnterAsync(item, stop);
             }
 
-            others = Task.WhenAll(startLives(), admin.Value);
+            others = Task.WhenAll(startLives(), startAdmin());
             var report = await sendRest();
             _requests.End();
             return report.Merge(empty with
