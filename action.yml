@@ -115,7 +115,7 @@ runs:
     - if: steps.download.outputs.found != 'true'
       uses: actions/setup-dotnet@v5
       with:
-        dotnet-version: 10.0.x
+        dotnet-version: 11.0.x
     - if: steps.download.outputs.found != 'true'
       name: Build the suite
       shell: bash

@@ -20,6 +20,9 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       # .ci/run installs actionlint, vault and moto with it.
       - uses: mamba-org/setup-micromamba@v3
         with:

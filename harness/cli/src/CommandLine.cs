@@ -39,13 +39,14 @@ internal static class CommandLine
         var parsed = CreateRoot(faults, signals).Parse(args);
         if (parsed.Errors.Count > 0 || ParseErrorText.FindStrayOption(parsed) is not null)
         {
-            await error.WriteLineAsync(ParseErrorText.Of(parsed));
+            error.WriteLine(ParseErrorText.Of(parsed));
             return ExitCode.BadInput;
         }
 
         if (!(isLinux ?? OperatingSystem.IsLinux()) && LinuxOnly.CommandOf(parsed) is { } command)
         {
-            await error.WriteLineAsync($"{command} needs Linux: on this system, run it in the suite's Docker image (see docs/install.md).");
+            error.WriteLine(
+                $"{command} needs Linux: on this system, run it in the suite's Docker image (see docs/install.md).");
             return ExitCode.BadInput;
         }
 
@@ -54,7 +55,7 @@ internal static class CommandLine
             parsed = ProjectOptions.Apply(parsed, args);
             ReferenceDefault.RefuseInGoModule(parsed, ".");
             if (ProjectOptions.Announce(parsed) is { } project)
-                await output.WriteLineAsync(project);
+                output.WriteLine(project);
             var configuration = new InvocationConfiguration
             {
                 Output = output,
@@ -71,38 +72,41 @@ internal static class CommandLine
         }
         catch (Exception exception) when (builds.Loss is not null || IsBadInput(exception))
         {
-            await error.WriteLineAsync(ErrorLine.Of(builds.Loss ?? ProjectOptions.Locate(parsed, exception.Message)));
+            error.WriteLine(ErrorLine.Of(builds.Loss ?? ProjectOptions.Locate(parsed, exception.Message)));
             return ExitCode.BadInput;
         }
         catch (OperationCanceledException) when (signals.Stop.IsCancellationRequested)
         {
-            await error.WriteLineAsync("Cancelled.");
+            error.WriteLine("Cancelled.");
             return ExitCode.Unknown;
         }
         catch (DeadlineException exception)
         {
-            await error.WriteLineAsync(ErrorLine.Of($"UNKNOWN: {exception.Message}."));
+            error.WriteLine(ErrorLine.Of($"UNKNOWN: {exception.Message}."));
             return ExitCode.Unknown;
         }
         catch (EngineException exception) when (exception.Status is not null)
         {
-            await error.WriteLineAsync($"the Docker Engine rejected a request that the run depends on: {ErrorLine.Of(exception.Message)}. "
-                + "Its disk may be full: check docker system df and the Engine's log.");
+            error.WriteLine(DescribeRejection(exception));
             return ExitCode.Failure;
         }
         catch (Exception exception) when (exception
             is EngineException or NodeFlagsException or ArchiveException or IOException or UnauthorizedAccessException)
         {
-            await error.WriteLineAsync(ErrorLine.Of(exception.Message)
+            error.WriteLine(ErrorLine.Of(exception.Message)
                 + (exception is UnauthorizedAccessException ? $" {StoredRun.DeniedRemedy}" : ""));
             return ExitCode.Failure;
         }
         catch (Exception exception)
         {
-            await error.WriteLineAsync($"{Executable.Name} itself failed: {exception}");
+            error.WriteLine($"{Executable.Name} itself failed: {exception}");
             return ExitCode.Failure;
         }
     }
+
+    private static string DescribeRejection(EngineException exception) =>
+        $"the Docker Engine rejected a request that the run depends on: {ErrorLine.Of(exception.Message)}. "
+        + "Its disk may be full: check docker system df and the Engine's log.";
 
     /// <summary>Builds the command tree. Each command has its own file in <c>Commands</c>.</summary>
     internal static RootCommand CreateRoot(ImmutableArray<Fault> faults, Signals signals)

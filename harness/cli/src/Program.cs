@@ -18,7 +18,7 @@ Console.SetError(new HangupTolerantWriter(Console.Error));
 const int FilesToStart = 64;
 if (OperatingSystem.IsLinux() && ProcessLimits.Read(ProcessLimits.OpenFiles) <= FilesToStart)
 {
-    await Console.Error.WriteLineAsync(MachineResources.OpenFiles.Shortage);
+    Console.Error.WriteLine(MachineResources.OpenFiles.Shortage);
     return ExitCode.BadInput;
 }
 

@@ -30,7 +30,8 @@ internal sealed class EngineExaminationTests
                 ]));
         Assert.That(findings.Where(finding => finding.Grade != Grade.Good).Select(finding => finding.Remedy), Has.None.Null);
         Assert.That(findings.Single(finding => finding.Subject == "Engine's disk").Finding, Does.Match(@"\d GB$"));
-        Assert.That((await engine.Containers.ListAsync("elastickv-jepsen.run", default)).SelectMany(container => container.Names), Has.None.EndsWith("-probe"));
+        var containers = await engine.Containers.ListAsync("elastickv-jepsen.run", default);
+        Assert.That(containers.SelectMany(container => container.Names!), Has.None.EndsWith("-probe"));
     }
 
     [Test]

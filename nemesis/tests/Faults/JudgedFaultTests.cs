@@ -97,8 +97,12 @@ internal sealed class JudgedFaultTests : FaultFixture
 
         var healing = fault.EndAsync(Scene with { Time = time }, CancellationToken.None);
         Cluster.MemoryNodes[1].Die("cannot write the snapshot");
-        while (await Task.WhenAny(healing, Task.Delay(1)) != healing)
+        while (!healing.IsCompleted)
+        {
+            await ((Task)healing).WaitAsync(TimeSpan.FromMilliseconds(1))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             time.Advance(TimeSpan.FromMilliseconds(50));
+        }
 
         Assert.That(Events.Names(RunEventKind.NodeExit), Is.EqualTo([ExitReason.Excused]));
     }

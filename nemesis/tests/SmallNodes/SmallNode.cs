@@ -84,8 +84,13 @@ internal sealed class SmallNode(Flaw flaw, SmallStore? store, IPEndPoint leader,
     private async Task<string> AskAsync(string line, string[] words)
     {
         var asked = AskLeaderAsync(line);
-        if (flaw == Flaw.Impatient && words.Length == 2 && _known.TryGetValue(words[1], out var known) && await Task.WhenAny(asked, Task.Delay(Patience)) != asked)
-            return known;
+        if (flaw == Flaw.Impatient && words.Length == 2 && _known.TryGetValue(words[1], out var known))
+        {
+            await ((Task)asked).WaitAsync(Patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!asked.IsCompleted)
+                return known;
+        }
+
         var answer = await asked;
         if (words.Length == 2)
             _known[words[1]] = answer;

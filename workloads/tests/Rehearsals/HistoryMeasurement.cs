@@ -61,7 +61,7 @@ internal sealed class HistoryMeasurement
             UseShellExecute = false,
         };
         using var check = Process.Start(arguments)!;
-        var answer = JsonDocument.Parse(await check.StandardOutput.ReadToEndAsync()).RootElement;
+        var answer = JsonElement.Parse(await check.StandardOutput.ReadToEndAsync());
         await check.WaitForExitAsync();
         var (parse, bytes) = (answer.GetProperty("parseSeconds").GetDouble(), new FileInfo(path).Length);
         await TestContext.Progress.WriteLineAsync(string.Create(

@@ -83,7 +83,7 @@ public sealed class MembershipTests
         await _cluster.AppliedEverywhereAsync(await WriteAsync("late", 5));
 
         Assert.That(_cluster.Log.ToString(), Does.Contain("installed snapshot"), "control: the log had been compacted");
-        await TestCluster.UntilAsync(() => !_cluster[Joiner].Cipher!.MissingRegistrations().Any(), "registrations");
+        await TestCluster.UntilAsync(() => _cluster[Joiner].Cipher!.MissingRegistrations() is [], "registrations");
         foreach (var i in _cluster.Running.ToList())
             await _cluster.StopAsync(i);
         Assert.That(_cluster.Values(Joiner), Is.EqualTo(_cluster.Values(0)));

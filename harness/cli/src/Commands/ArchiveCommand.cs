@@ -48,17 +48,18 @@ internal static class ArchiveCommand
                     var isNew = !there.Contains(RunIdentity.Of(run)) && await target.AddAsync(Read(run, faults), stop);
                     (added, known) = isNew ? (added + 1, known) : (added, known + 1);
                     if (isNew)
-                        await output.WriteLineAsync($"archived {run.Label}");
+                        output.WriteLine($"archived {run.Label}");
                 }
                 catch (Exception e) when (e is StoreException or PlanException or MalformedInputException)
                 {
                     refused++;
-                    await output.WriteLineAsync($"left out {run.Label}: {ErrorLine.Of(e.Message)}");
+                    output.WriteLine($"left out {run.Label}: {ErrorLine.Of(e.Message)}");
                 }
             }
         }
 
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{added} archived, {known} were there, {refused} left out"));
+        output.WriteLine(
+            string.Create(CultureInfo.InvariantCulture, $"{added} archived, {known} were there, {refused} left out"));
         return refused > 0 && added + known == 0 ? ExitCode.BadInput : ExitCode.Valid;
     }
 

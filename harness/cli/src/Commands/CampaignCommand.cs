@@ -50,7 +50,7 @@ internal static class CampaignCommand
             order.Subjects[0].Requests.WarnOfUnsent([.. order.AllRuns.Select(run => run.Plan)], output);
             if (order.IsDryRun)
             {
-                await output.WriteLineAsync(CampaignPreview.ListRuns(order, stages.Read(parsed, order)));
+                output.WriteLine(CampaignPreview.ListRuns(order, stages.Read(parsed, order)));
                 return ExitCode.Valid;
             }
 

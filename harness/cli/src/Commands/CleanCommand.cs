@@ -28,10 +28,10 @@ internal static class CleanCommand
     private static async Task<int> CleanAsync(bool all, bool saveDisks, TextWriter output, CancellationToken stop)
     {
         var killed = await KilledSuites.CleanUpAsync(ProcessRegistry.DefaultFolder);
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"processes ended: {killed.Processes}"));
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"mounts removed: {killed.Volumes}"));
+        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"processes ended: {killed.Processes}"));
+        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"mounts removed: {killed.Volumes}"));
         foreach (var line in await ContainersAsync(all, saveDisks, stop))
-            await output.WriteLineAsync(line);
+            output.WriteLine(line);
         return ExitCode.Valid;
     }
 

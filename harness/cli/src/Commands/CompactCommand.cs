@@ -20,12 +20,12 @@ internal static class CompactCommand
         };
         var undo = new Option<bool>("--undo") { Description = "Restores every file of the disks to its original place and length." };
         var command = new Command("compact", Summary) { folders, undo };
-        command.SetAction((parsed, stop) =>
-            RunAsync(parsed.GetRequiredValue(folders), parsed.GetValue(undo), parsed.InvocationConfiguration.Output, stop));
+        command.SetAction((parsed, stop) => Task.FromResult(
+            Run(parsed.GetRequiredValue(folders), parsed.GetValue(undo), parsed.InvocationConfiguration.Output, stop)));
         return command;
     }
 
-    private static async Task<int> RunAsync(string[] folders, bool undo, TextWriter output, CancellationToken stop)
+    private static int Run(string[] folders, bool undo, TextWriter output, CancellationToken stop)
     {
         if (folders.FirstOrDefault(folder => folder.Length == 0 || !File.Exists(new RunFolder(folder).Plan)) is { } wrong)
             throw new BadInputException($"{wrong} is not a run: there is no plan.json. Name the folder of a run, for example store/latest.");
@@ -37,7 +37,8 @@ internal static class CompactCommand
                 RunCompaction.Restore(run, stop);
             else
                 RunCompaction.Compact(run, stop);
-            await output.WriteLineAsync(PrintableText.Of($"{folder}: {before} before, {FolderSize.Format(FolderSize.Measure(run.Root))} now"));
+            output.WriteLine(
+                PrintableText.Of($"{folder}: {before} before, {FolderSize.Format(FolderSize.Measure(run.Root))} now"));
         }
 
         return ExitCode.Valid;

@@ -24,7 +24,7 @@ internal static class CoverageCommand
                 ? await GoCounters.ReadAsync(given, signals.Stop)
                 : CoberturaFile.Read(given);
             foreach (var line in new BranchReport(lines).Format())
-                await parsed.InvocationConfiguration.Output.WriteLineAsync(line);
+                parsed.InvocationConfiguration.Output.WriteLine(line);
         });
         return command;
     }

@@ -16,7 +16,8 @@ internal static class DefectsCommand
         command.SetAction(async (parsed, stop) =>
         {
             foreach (var defect in await NodeDefects.ListAsync(NodeBinary.Default, stop))
-                await parsed.InvocationConfiguration.Output.WriteLineAsync($"{defect.Name,-28} {defect.Summary} {defect.Id} ({defect.Checker} in {defect.Scenario})");
+                parsed.InvocationConfiguration.Output.WriteLine(
+                    $"{defect.Name,-28} {defect.Summary} {defect.Id} ({defect.Checker} in {defect.Scenario})");
         });
         return command;
     }

@@ -51,7 +51,7 @@ internal static class DoctorCommand
             .ExamineAsync(stop);
         var asProcesses = Report("Processes", machine, output);
         var asContainers = Report("Containers", engine, output);
-        await output.WriteLineAsync($"--driver process: {Answer(asProcesses)}; --driver docker: {Answer(asContainers)}");
+        output.WriteLine($"--driver process: {Answer(asProcesses)}; --driver docker: {Answer(asContainers)}");
         return (asProcesses && image is null) || (asContainers && binary is null) ? ExitCode.Valid : ExitCode.BadInput;
     }
 

@@ -55,7 +55,7 @@ internal static class InstrumentCommand
                 parsed.GetValue(skip) ?? "",
                 parsed.GetValue(arguments) ?? []);
             await build.RunAsync(output, stop);
-            await output.WriteLineAsync($"built {ErrorLine.Of(build.Output)}");
+            output.WriteLine($"built {ErrorLine.Of(build.Output)}");
             return ExitCode.Valid;
         });
         return command;

@@ -72,7 +72,7 @@ internal static class JudgeCommand
             };
             using var inUse = RunLock.Share(folder);
             var verdict = await ending.JudgeAsync(cancel);
-            await ending.PrintAsync();
+            ending.Print();
             return issues.Policy.Decide(verdict).ExitCode;
         });
         return command;

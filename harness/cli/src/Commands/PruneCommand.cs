@@ -19,12 +19,12 @@ internal static class PruneCommand
         var command = new Command("prune", Summary);
         foreach (var option in options.All)
             command.Add(option);
-        command.SetAction((parsed, stop) =>
-            PruneAsync(options.Read(parsed), options.ReadStore(parsed), parsed.InvocationConfiguration.Output, stop));
+        command.SetAction((parsed, stop) => Task.FromResult(
+            Prune(options.Read(parsed), options.ReadStore(parsed), parsed.InvocationConfiguration.Output, stop)));
         return command;
     }
 
-    private static async Task<int> PruneAsync(PrunePolicy policy, string store, TextWriter output, CancellationToken stop)
+    private static int Prune(PrunePolicy policy, string store, TextWriter output, CancellationToken stop)
     {
         var verb = policy.IsDryRun ? "would remove" : "removed";
         var decisions = new List<PruneDecision>();
@@ -32,14 +32,15 @@ internal static class PruneCommand
         {
             decisions.Add(decision);
             if (decision.IsRemoved)
-                await output.WriteLineAsync(PrintableText.Of($"{verb} {decision.Run.Label} ({FolderSize.Format(decision.Bytes)})"));
+                output.WriteLine(
+                    PrintableText.Of($"{verb} {decision.Run.Label} ({FolderSize.Format(decision.Bytes)})"));
             else if (decision.Spared is { } reason)
-                await output.WriteLineAsync(PrintableText.Of($"kept {decision.Run.Label}: {reason}"));
+                output.WriteLine(PrintableText.Of($"kept {decision.Run.Label}: {reason}"));
         }
 
         var (removed, kept) = (decisions.FindAll(decision => decision.IsRemoved), decisions.FindAll(decision => !decision.IsRemoved));
         var excess = kept.Sum(decision => decision.Bytes) > policy.MaxBytes ? ", which is still more than --max-size" : "";
-        await output.WriteLineAsync($"{verb} {Describe(removed)}; kept {Describe(kept)}{excess}");
+        output.WriteLine($"{verb} {Describe(removed)}; kept {Describe(kept)}{excess}");
         return ExitCode.Valid;
     }
 

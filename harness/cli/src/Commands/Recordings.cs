@@ -47,7 +47,7 @@ internal sealed class Recordings(
                 $"{root} holds no run: there is no plan.json. Name a run, or a folder of runs.");
         var counts =
             _verdicts.Order().CountBy(VerdictName.Of, StringComparer.Ordinal).Select(one => $"{one.Value} {one.Key}");
-        await output.WriteLineAsync(
+        output.WriteLine(
             $"{VerdictName.Of(_verdicts.Max()).ToUpperInvariant()}: {string.Join(", ", counts)}");
         return ExitCode.Of(_verdicts.Max());
     }

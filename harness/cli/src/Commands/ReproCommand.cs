@@ -115,24 +115,24 @@ internal sealed class ReproCommand
         var (issues, bisects) = (Choose(parsed, known), parsed.GetValue(_bisect));
         if (parsed.GetValue(_list))
         {
-            await output.WriteLineAsync(string.Join('\n', List(issues, known).Select(PrintableText.Of)));
+            output.WriteLine(string.Join('\n', List(issues, known).Select(PrintableText.Of)));
             return ExitCode.Valid;
         }
 
         var files = new ReproFiles(known);
         foreach (var warning in files.Check(issues))
-            await parsed.InvocationConfiguration.Error.WriteLineAsync(ErrorLine.Of($"Warning: {warning}"));
+            parsed.InvocationConfiguration.Error.WriteLine(ErrorLine.Of($"Warning: {warning}"));
         if (parsed.GetValue(_dryRun))
         {
             foreach (var line in issues.SelectMany(issue => Preview(issue, files)))
-                await output.WriteLineAsync(PrintableText.Of(line).AsMemory(), stop);
+                output.WriteLine(PrintableText.Of(line));
             return ExitCode.Valid;
         }
 
         if (issues is [] && !bisects && parsed.GetValue(_against) is null)
         {
             // A green job would otherwise hide that it has tested nothing.
-            await output.WriteLineAsync((Annotations.IsGitHubActions ? "::warning::" : "Warning: ")
+            output.WriteLine((Annotations.IsGitHubActions ? "::warning::" : "Warning: ")
                 + "Nothing was tested: no bug is marked as fixed, and the project has no reproductions. "
                 + "See known-issue --fixed and --reproductions.");
             return ExitCode.Valid;
@@ -149,7 +149,7 @@ internal sealed class ReproCommand
         }
         catch (Exception failure) when (bisects && QuietRuns.IsUnusableBuild(failure))
         {
-            await output.WriteLineAsync($"SKIP: {ErrorLine.Of(failure.Message)}");
+            output.WriteLine($"SKIP: {ErrorLine.Of(failure.Message)}");
             return Bisection.Skip;
         }
         catch (OperationCanceledException) when (bisects && stop.IsCancellationRequested)

@@ -33,7 +33,7 @@ internal static class ScenarioCommand
     private static async Task<int> DescribeAsync(ScenarioOptions options, ParseResult parsed, CancellationToken stop)
     {
         var plan = (await options.ReadAsync(parsed, stop))[0].Plan;
-        await parsed.InvocationConfiguration.Output.WriteLineAsync(
+        parsed.InvocationConfiguration.Output.WriteLine(
             $"{PlanText.Of(plan)}\nThe scenario is well formed. Nothing was run.");
         return ExitCode.Valid;
     }

@@ -69,14 +69,14 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             return policy.Decide(run.Verdict).ExitCode;
 
         signals.OnSignal = _ => _output.WriteLine(SeriesText.Stopping);
-        await _output.WriteLineAsync();
+        _output.WriteLine();
         var rare = new RareFindings(faults, _output) { Accepts = acceptsRare };
         await using (Heartbeat.Start("repeating the plan", Console.Error, seconds: 30))
             run = await rare.RepeatAsync(request, run, signals.Stop);
         var overview = new RunOverview(run.Verdict, policy.Decide(run.Verdict));
         await JobSummary.AppendAsync($"\n## After the repeats: {overview.Heading}\n", _output);
-        await PrintAsync(run.Verdict.SeenOnce is { } seen ? RareViolation.Advise(seen, run.Folder.Root) : []);
-        await PrintAsync([$"{overview.Conclusion} (seed {request.Plan.Seed})"]);
+        Print(run.Verdict.SeenOnce is { } seen ? RareViolation.Advise(seen, run.Folder.Root) : []);
+        Print([$"{overview.Conclusion} (seed {request.Plan.Seed})"]);
         return overview.Outcome.ExitCode;
     }
 
@@ -96,9 +96,9 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         {
             foreach (var request in series.Runs.TakeWhile(_ => !signals.Stop.IsCancellationRequested))
             {
-                await _output.WriteLineAsync($"repeat {runs.Count + 1} of {series.Runs.Count}");
+                _output.WriteLine($"repeat {runs.Count + 1} of {series.Runs.Count}");
                 runs.Add(RunSample.Of(await LaunchAsync(request), request.KnownIssues.Policy));
-                await _output.WriteLineAsync();
+                _output.WriteLine();
             }
         }
         catch (OperationCanceledException) when (signals.Stop.IsCancellationRequested)
@@ -113,9 +113,9 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             .Max();
         await JobSummary.AppendAsync($"\n## All repeats: {VerdictName.Of(verdict)}\n", _output);
         if (runs.Find(run => run.Verdict == Verdict.Invalid) is { } invalid)
-            await PrintAsync([$"First invalid run: {invalid.Folder}"]);
-        await PrintAsync([$"Tested: {Provenance.Name(series.Runs[0].Subject)}"]);
-        await PrintAsync(SeriesText.Summarize(runs, series.Sought, SeriesText.Heading(verdict)));
+            Print([$"First invalid run: {invalid.Folder}"]);
+        Print([$"Tested: {Provenance.Name(series.Runs[0].Subject)}"]);
+        Print(SeriesText.Summarize(runs, series.Sought, SeriesText.Heading(verdict)));
         return verdict;
     }
 
@@ -126,7 +126,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         if (series.Runs.Count == 1 && first.Verdict.Verdict != Verdict.Invalid)
             return policy.Decide(first.Verdict).Verdict;
 
-        await _output.WriteLineAsync();
+        _output.WriteLine();
         var group = new ComparisonGroup(shares: 1);
         var seconds = TimeProvider.System.GetElapsedTime(began).TotalSeconds;
         var runs = group.Begin(RunSample.Of(first, policy), seconds, series.Runs.Count, series.Sought);
@@ -144,8 +144,8 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         var verdict = policy.Decide(first.Verdict, comparison.Result).Verdict;
         var heading = $"{SeriesText.Heading(verdict)} {comparison.Reason}";
         await JobSummary.AppendAsync($"\n## Against the base: {VerdictName.Of(verdict)}\n", _output);
-        await PrintAsync(["", $"Against {against.Node.Node}:", .. SeriesText.List(comparison)]);
-        await PrintAsync(
+        Print(["", $"Against {against.Node.Node}:", .. SeriesText.List(comparison)]);
+        Print(
             series.Runs.Count == 1 ? [heading] : SeriesText.Summarize(runs.Candidate, series.Sought, $"{heading};"));
         return verdict;
     }
@@ -153,9 +153,9 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
     private Task<JudgedRun> LaunchAsync(RolloutRequest request) =>
         new RunLauncher(faults).ShowAsync(request, _output, signals);
 
-    private async Task PrintAsync(IEnumerable<string> lines)
+    private void Print(IEnumerable<string> lines)
     {
         foreach (var line in lines)
-            await _output.WriteLineAsync(PrintableText.Of(line));
+            _output.WriteLine(PrintableText.Of(line));
     }
 }

@@ -29,7 +29,7 @@ internal static class ServeCommand
         if (port is < 0 or > ushort.MaxValue)
             throw new BadInputException($"--port {port} is out of range: give 1 to {ushort.MaxValue}, or 0 for a free one.");
         await using var server = await StartAsync(store, port, archive);
-        await output.WriteLineAsync($"{server.Address} shows {Path.GetFullPath(store)}, until Ctrl-C");
+        output.WriteLine($"{server.Address} shows {Path.GetFullPath(store)}, until Ctrl-C");
         await output.FlushAsync(CancellationToken.None);
         try
         {

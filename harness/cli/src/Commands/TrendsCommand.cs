@@ -42,12 +42,12 @@ internal static class TrendsCommand
         if (runs.IsEmpty)
             throw new BadInputException($"the archive {archive.Address} is empty: start a run, or add stored runs with {Executable.Name} archive.");
         foreach (var line in TrendsText.Lines(runs, await archive.ReadSpeedsAsync(last, stop)))
-            await output.WriteLineAsync(line);
+            output.WriteLine(line);
         var costs = archive is SqlArchive sql ? await CostTable.ReadAsync(sql, Math.Min(last, MaxCosts), stop) : [];
         foreach (var line in CostText.FormatTrend(costs))
-            await output.WriteLineAsync(line);
+            output.WriteLine(line);
         if (UnarchivedRuns.Describe(store, runs, last) is { } missing)
-            await output.WriteLineAsync(missing);
+            output.WriteLine(missing);
         return ExitCode.Valid;
     }
 }

@@ -117,7 +117,7 @@ internal sealed class TwinsCommand
         {
             TableReader.AddExtendedSections(request.Added.Count == 0 ? request.Tables : []);
             foreach (var line in ListRows(request))
-                await output.WriteLineAsync(PrintableText.Of(TwinDifference.Shorten(line)));
+                output.WriteLine(PrintableText.Of(TwinDifference.Shorten(line)));
             return ExitCode.Valid;
         }
 
@@ -135,7 +135,7 @@ internal sealed class TwinsCommand
         TwinReport report;
         await using (QueueProgress.Start(session.Progress, request.ExpectedDuration, queue))
             report = await session.RunAsync(queue.End);
-        await output.WriteLineAsync(report.FormatHeadline());
+        output.WriteLine(report.FormatHeadline());
         return ExitCode.Of(report.Verdict);
     }
 

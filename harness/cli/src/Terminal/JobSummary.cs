@@ -16,7 +16,7 @@ internal static class JobSummary
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            await output.WriteLineAsync($"The job summary was not written; check {Variable}: {e.Message}");
+            output.WriteLine($"The job summary was not written; check {Variable}: {e.Message}");
         }
     }
 }

@@ -79,7 +79,7 @@ internal sealed class ProgressDisplay
         var before = snapshot();
         while (!work.IsCompleted)
         {
-            await Task.WhenAny(work, Task.Delay(Interval));
+            await work.WaitAsync(Interval).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var now = snapshot();
             show(before, now);
             before = now;

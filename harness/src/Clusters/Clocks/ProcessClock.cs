@@ -66,7 +66,8 @@ internal sealed class ProcessClock
             }
             catch (IOException) when (tries < MostTries)
             {
-                await Task.WhenAny(ended, Task.Delay(TimeSpan.FromMilliseconds(100)));
+                await ended.WaitAsync(TimeSpan.FromMilliseconds(100))
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
     }

@@ -109,7 +109,8 @@ internal sealed class ContainerExecution
         _requested = true;
         await ResumeAsync();
         await UnlessEndedAsync(_engine.Containers.KillAsync(_container, "QUIT", CancellationToken.None));
-        await Task.WhenAny(Ended, Task.Delay(GoRuntime.DumpTimeout, _time));
+        await ((Task)Ended).WaitAsync(GoRuntime.DumpTimeout, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await KillAsync();
     }
 

@@ -20,10 +20,11 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
     [
         .. from node in containers
            let id = NodeOf(node)
-           where id is not null && node.Names[0].EndsWith($"-{id}", StringComparison.Ordinal)
+           let name = node.Names?.FirstOrDefault() ?? ""
+           where id is not null && name.EndsWith($"-{id}", StringComparison.Ordinal)
            where Directory.Exists(folder) && !Directory.Exists(Path.Combine(folder, "captures", CaptureLabel.Final, id))
            from toolbox in containers
-           where toolbox.Names[0] == node.Names[0] + ClusterMaker.ToolboxSuffix
+           where toolbox.Names?.FirstOrDefault() == name + ClusterMaker.ToolboxSuffix
            select (id, node, toolbox),
     ];
 

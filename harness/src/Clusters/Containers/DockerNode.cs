@@ -134,7 +134,7 @@ internal sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWri
             }
 
             var command = await BuildContainerParametersAsync(changed, line => line.Start(settings, changed), cancellationToken);
-            command.Env = [.. command.Env, .. change.TrialVariables.Select(one => $"{one.Key}={one.Value}")];
+            command.Env = [.. command.Env ?? [], .. change.TrialVariables.Select(one => $"{one.Key}={one.Value}")];
             return await TrialStart.WatchAsync(
                 stop => RunOfflineAsync("trial", command, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,

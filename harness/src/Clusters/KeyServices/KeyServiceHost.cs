@@ -140,7 +140,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
         }
 
         using var port = new PortReservation(0);
-        var isUnsealed = await StartProgramAsync(port.Address);
+        var isUnsealed = StartProgram(port.Address);
         await Repeat.UntilAsync(
             async stop =>
                 _process!.Exited.IsCompleted || (isUnsealed.IsCompleted && await AcceptsAsync(port.Address, stop)),
@@ -166,9 +166,9 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     }
 
     /// <summary>
-    /// Starts the service process. The inner task completes once Vault is unsealed, which is after it starts listening.
+    /// Starts the service process. The task completes once Vault is unsealed, which is after it starts listening.
     /// </summary>
-    private async Task<Task> StartProgramAsync(IPEndPoint address)
+    private Task StartProgram(IPEndPoint address)
     {
         _url = $"http://{address}";
         ImmutableArray<string> arguments = _kind == KeyServiceKind.Vault
@@ -176,7 +176,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
             : ["--host", $"{address.Address}", "--port", $"{address.Port}"];
         var environment = BlankInheritedVariables(_kind).SetItem("VAULT_DEV_ROOT_TOKEN_ID", _token);
         var ready = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _process = await ChildProcess.StartAsync(
+        _process = ChildProcess.Start(
             new ProcessCommand(Locate(ProgramOf(_kind)!)!, arguments, Path.GetTempPath(), environment),
             _registry,
             line => _ = line.Span.IndexOf("Root Token"u8) >= 0 && ready.TrySetResult());

@@ -27,11 +27,11 @@ internal sealed class FullFolder : IDisposable
     /// <exception cref="NotSupportedException">This user cannot create namespaces.</exception>
     public static async Task<FullFolder> MountAsync(string folder, CancellationToken stop)
     {
-        var owner = await ProcessSpawner.Shared.StartAsync(new(
+        var owner = new ProcessCommand(
             "env",
             ["unshare", "--map-root-user", "--mount", "sh", "-c", Script, Path.GetDirectoryName(folder)!],
             Folder: "/",
-            ImmutableDictionary<string, string>.Empty));
+            ImmutableDictionary<string, string>.Empty).Start();
         var mounted = new FullFolder(
             owner, folder, $"/proc/{await owner.StandardOutput.ReadLineAsync(CancellationToken.None)}/cwd");
         if (Directory.Exists(mounted._mount) && !stop.IsCancellationRequested)

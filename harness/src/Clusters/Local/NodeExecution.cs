@@ -97,7 +97,8 @@ internal sealed class NodeExecution
         {
             _process.Send(Signal.Quit);
             Resume();
-            await Task.WhenAny(Ended, Task.Delay(GoRuntime.DumpTimeout, time));
+            await ((Task)Ended).WaitAsync(GoRuntime.DumpTimeout, time)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         await KillAsync();

@@ -13,7 +13,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
 {
     private const int MaxOutput = 256 * 1024;
 
-    // The exit codes of setsid and setpriv when they cannot start a program.
+    // The exit codes of the shell when it cannot start a program.
     private const int CannotRun = 126;
     private const int NotFound = 127;
 
@@ -50,8 +50,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
 
     /// <summary>Starts a node process and appends its output to the log.</summary>
     /// <param name="maxFileSize">See <see cref="StartChange.MaxFileSize"/>.</param>
-    public async Task<NodeExecution> StartAsync(
-        ImmutableArray<string> arguments, string folder, LogFile log, long? maxFileSize = null)
+    public NodeExecution Start(ImmutableArray<string> arguments, string folder, LogFile log, long? maxFileSize = null)
     {
         var output = new ExitOutput();
         var command = new ProcessCommand(NamedBuilds.Locate(path), arguments, folder, environment);
@@ -63,7 +62,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             command = command with { Program = "sh", Arguments = ["-c", script, "sh", command.Program, .. arguments] };
         }
 
-        var process = await SpawnAsync(command, line =>
+        var process = Spawn(command, line =>
         {
             log.Append(line.Span);
             output.Add(Encoding.UTF8.GetString(line.Span));
@@ -120,7 +119,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
-        var process = await SpawnAsync(new(NamedBuilds.Locate(path), arguments, folder, environment), line =>
+        var process = Spawn(new(NamedBuilds.Locate(path), arguments, folder, environment), line =>
         {
             log?.Append(line.Span);
             AppendOutput(output, line);
@@ -181,9 +180,9 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return File.Exists(interpreter) ? null : $"its interpreter {interpreter} does not exist; correct its first line";
     }
 
-    private async Task<ChildProcess> SpawnAsync(ProcessCommand command, Action<ReadOnlyMemory<byte>> log)
+    private ChildProcess Spawn(ProcessCommand command, Action<ReadOnlyMemory<byte>> log)
     {
-        var process = await ChildProcess.StartAsync(command, registry, log);
+        var process = ChildProcess.Start(command, registry, log);
         NodeProcesses.Add(process);
         _folders[process.Pid] = command.Folder;
         _ = process.Exited.ContinueWith(_ => _folders.TryRemove(process.Pid, out var _), TaskScheduler.Default);

@@ -285,8 +285,7 @@ internal sealed class ProcessNode : INode, IInstrumentedNode, IReadableDisk, IWr
         using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
-        var life = await Program.StartAsync(
-            Build.CommandLine.Start(Settings, _change), _folder.Root, _log, _change.MaxFileSize);
+        var life = Program.Start(Build.CommandLine.Start(Settings, _change), _folder.Root, _log, _change.MaxFileSize);
         _isWiped = false;
         _earlierExit = LastExit;
         _life = life;

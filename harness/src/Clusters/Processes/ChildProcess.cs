@@ -37,9 +37,9 @@ internal sealed class ChildProcess
 
     /// <summary>Starts a process. <paramref name="log"/> is called with every line of both outputs, from two threads.</summary>
     /// <exception cref="System.ComponentModel.Win32Exception">It cannot be started at all.</exception>
-    public static async Task<ChildProcess> StartAsync(ProcessCommand command, ProcessRegistry registry, Action<ReadOnlyMemory<byte>> log)
+    public static ChildProcess Start(ProcessCommand command, ProcessRegistry registry, Action<ReadOnlyMemory<byte>> log)
     {
-        var process = await ProcessSpawner.Shared.StartAsync(command);
+        var process = command.Start();
         if (ProcessIdentity.Of(process.Id) is { } identity)
             registry.Add(identity);
         return new ChildProcess(process, log);
@@ -63,7 +63,7 @@ internal sealed class ChildProcess
     {
         await _process.WaitForExitAsync();
         var code = _process.ExitCode;
-        await Task.WhenAny(outputs, Task.Delay(DrainLimit));
+        await outputs.WaitAsync(DrainLimit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return code;
     }
 

@@ -29,7 +29,7 @@ internal static class ProcessGroup
             Arguments = ["-c", Watch(tag), command.Program, .. command.Arguments],
             KeepsCallerEnvironment = true,
         };
-        var child = await ChildProcess.StartAsync(watched, registry, line => log.Append(line.Span));
+        var child = ChildProcess.Start(watched, registry, line => log.Append(line.Span));
         try
         {
             return (await child.Exited.WaitAsync(stop), child.LastLine, log.IsFull);

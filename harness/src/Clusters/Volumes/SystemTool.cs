@@ -37,9 +37,10 @@ internal static class SystemTool
 
         await using var input = process.StandardInput.BaseStream;
         await using var closing = closeInput.Register(input.Close);
-        var output = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
-        var error = process.StandardError.ReadToEndAsync(CancellationToken.None);
+        var (output, error) = await process.ReadAllTextAsync(CancellationToken.None);
         await process.WaitForExitAsync(CancellationToken.None);
-        return process.ExitCode == 0 ? (await output).Trim() : throw new IOException($"{tool} {string.Join(' ', arguments)}: {(await error).Trim()}");
+        return process.ExitCode == 0
+            ? output.Trim()
+            : throw new IOException($"{tool} {string.Join(' ', arguments)}: {error.Trim()}");
     }
 }

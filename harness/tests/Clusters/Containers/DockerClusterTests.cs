@@ -286,14 +286,16 @@ internal sealed class DockerClusterTests
     [Test]
     public async Task Nodes_have_no_capability_and_a_key_that_they_cannot_write()
     {
-        var containers = (await _engine!.Containers.ListAsync(_cluster.Label, default)).Where(container => container.Names[0].EndsWith("-n1", StringComparison.Ordinal));
+        var containers = (await _engine!.Containers.ListAsync(_cluster.Label, default))
+            .Where(container => container.Names![0].EndsWith("-n1", StringComparison.Ordinal));
 
         var node = await _engine.Containers.InspectAsync(containers.Single().ID, default);
 
         Assert.That(node.HostConfig!.CapDrop, Is.EqualTo((string[])["ALL"]));
         Assert.That(node.HostConfig!.CapAdd, Is.Null.Or.Empty);
         Assert.That(node.HostConfig!.Privileged, Is.False);
-        Assert.That(node.Mounts.Single(mount => mount.Destination.Contains("kek", StringComparison.Ordinal)).RW, Is.False);
+        Assert.That(
+            node.Mounts!.Single(mount => mount.Destination.Contains("kek", StringComparison.Ordinal)).RW, Is.False);
     }
 
     [Test]

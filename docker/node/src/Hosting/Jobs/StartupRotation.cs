@@ -36,7 +36,7 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
     {
         _run = Task.Run(RunAsync);
         while (!_run.IsCompleted && consensus.Status is not { LeaderId: not null, IsLeader: false })
-            await Task.WhenAny(_run, Task.Delay(Retry, time));
+            await _run.WaitAsync(Retry, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_run.IsFaulted)
             await _run;
         _admitted.TrySetResult();

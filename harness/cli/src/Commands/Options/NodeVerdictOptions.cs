@@ -59,8 +59,8 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-cost");
         var output = parsed.InvocationConfiguration.Output;
         var report = await new CostComparison(request, output).RunAsync(folder, stop);
-        await output.WriteLineAsync($"Details: cost.json, cost.svg and cost.bench in {folder}");
-        await output.WriteLineAsync($"{report.Status.ToString().ToUpperInvariant()}: {report.Describe()}.");
+        output.WriteLine($"Details: cost.json, cost.svg and cost.bench in {folder}");
+        output.WriteLine($"{report.Status.ToString().ToUpperInvariant()}: {report.Describe()}.");
         return report.Status switch
         {
             BudgetStatus.Kept => ExitCode.Valid,

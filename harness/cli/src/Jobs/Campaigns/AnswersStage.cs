@@ -63,7 +63,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         }
 
         context.HasFailed |= EndsSearch(report, context.Order);
-        await context.Output.WriteLineAsync($"{report.Describe()}\n");
+        context.Output.WriteLine($"{report.Describe()}\n");
     }
 
     /// <summary>A change for review skips no later stage, or the run after its approval could fail there.</summary>

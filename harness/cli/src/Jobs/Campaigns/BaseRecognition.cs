@@ -50,7 +50,7 @@ internal static class BaseRecognition
         var flags = (await InspectAsync(against, subject, store, stop))?.Profile.Flags ?? [];
         if (OwnFlags.Count(flags.Contains) * 2 < OwnFlags.Length)
             return KnownIssueChoice.Nothing;
-        await output.WriteLineAsync("the base is elastickv, so the runs use "
+        output.WriteLine("the base is elastickv, so the runs use "
             + $"--known-issues {KnownIssueFile.Shipped} --accept-known; --known-issues none turns that off");
         return new KnownIssueChoice(KnownIssueFile.ReadShipped(), Accepts: true) { Sources = [KnownIssueFile.Shipped] };
     }

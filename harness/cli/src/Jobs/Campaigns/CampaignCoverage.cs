@@ -22,17 +22,17 @@ internal static class CampaignCoverage
             if (counters.Count == 0)
                 return [];
             var path = Path.Combine(folder.Root, FileName);
-            await output.WriteLineAsync($"reading the Go coverage in {string.Join(", ", counters)}");
+            output.WriteLine($"reading the Go coverage in {string.Join(", ", counters)}");
             var report = new BranchReport(await GoCounters.ReadAsync(counters, stop));
             await File.WriteAllLinesAsync(path, report.Format(), stop);
-            await output.WriteLineAsync($"{report.Totals.LastOrDefault()}; the rest is listed in {path}");
+            output.WriteLine($"{report.Totals.LastOrDefault()}; the rest is listed in {path}");
             return [.. report.Totals, $"{FileName} lists the other branches by function"];
         }
         catch (Exception e) when (e is BadInputException or IOException or UnauthorizedAccessException
             or OperationCanceledException)
         {
             var reason = $"not listed: {e.Message} Then run {Executable.Name} coverage on the folder of the counters.";
-            await output.WriteLineAsync($"Go coverage is {reason}");
+            output.WriteLine($"Go coverage is {reason}");
             return [reason];
         }
     }

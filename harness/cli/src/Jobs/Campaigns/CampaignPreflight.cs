@@ -25,7 +25,7 @@ internal static class CampaignPreflight
         catch (ClusterException exception)
         {
             // The runs meet the same problem, and the campaign's reports record it.
-            await output.WriteLineAsync($"the probe failed: {ErrorLine.Of(exception.Message)}");
+            output.WriteLine($"the probe failed: {ErrorLine.Of(exception.Message)}");
             return subject;
         }
     }

@@ -37,14 +37,14 @@ internal static class CampaignReports
             JUnitReport.Write(result, junit);
         await JobSummary.AppendAsync(markdown, output);
         if (result.Find<PointsResult>()?.Points is { } points)
-            await WritePointsAsync(points, folder, result.Campaign.Shard == Shard.Whole, output);
+            WritePoints(points, folder, result.Campaign.Shard == Shard.Whole, output);
         if (Annotations.IsGitHubActions && result.Campaign.Shard == Shard.Whole)
         {
             foreach (var line in Annotations.Format(CampaignCause.Of(result).Where(cause => cause.IsWarning)))
-                await output.WriteLineAsync(line);
+                output.WriteLine(line);
         }
 
-        await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
+        output.Write(CampaignConclusion.Of(result, folder.Root));
 
         // In a merge, a run that executed but lost its files also has no verdict.
         return result is { IsFailure: true, Verdict: not Verdict.Invalid }
@@ -54,7 +54,7 @@ internal static class CampaignReports
     }
 
     /// <param name="isWhole">False for a shard, whose missed statements another one may have executed.</param>
-    private static async Task WritePointsAsync(
+    private static void WritePoints(
         PointReport points, CampaignFolder folder, bool isWhole, TextWriter output)
     {
         // The next night reads the output of a merge.
@@ -63,6 +63,6 @@ internal static class CampaignReports
         if (points.Change is not { } change || !isWhole || !Annotations.IsGitHubActions)
             return;
         foreach (var line in Annotations.Format(change))
-            await output.WriteLineAsync(line);
+            output.WriteLine(line);
     }
 }

@@ -54,12 +54,12 @@ internal static class CampaignSession
         using var journal = new Journal<CampaignEntry>(folder.Journal);
         var times = await StageTimes.FindAsync(order, stages, signals.Stop);
         var expected = times.Expect(journal.Entries);
-        await output.WriteLineAsync(CampaignPreview.Summarize(order, expected, times.IsStored));
-        await output.WriteLineAsync(folder.IsResumed
+        output.WriteLine(CampaignPreview.Summarize(order, expected, times.IsStored));
+        output.WriteLine(folder.IsResumed
             ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far"
             : $"folder {folder.Root}");
         if ((folder.IsResumed ? adoption : refusal) is { } note)
-            await output.WriteLineAsync(note);
+            output.WriteLine(note);
         var campaign = await BeginAsync(order, folder, output, signals.Stop);
         var shared = upgrade.ChooseShared(folder, CampaignIdentity.SharedByShards(order, identity));
         ShardFile.Write(folder, campaign, order.Shard, shared);
@@ -98,7 +98,7 @@ internal static class CampaignSession
                 times.Keep(clock.Elapsed);
         }
 
-        await output.WriteLineAsync();
+        output.WriteLine();
         return await CampaignReports.WriteAsync(result, folder, output);
     }
 
@@ -106,12 +106,12 @@ internal static class CampaignSession
     private static async Task<Campaign> BeginAsync(
         CampaignOrder order, CampaignFolder folder, TextWriter output, CancellationToken stop)
     {
-        var campaign = await PrepareAsync(order, output);
+        var campaign = Prepare(order, output);
         if (campaign.FillsBudget)
             campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, stop) };
         campaign = campaign with { Tested = await DescribeAsync(order, folder, stop) };
         SubjectFile.Write(folder, campaign.Tested);
-        await output.WriteLineAsync(Subjects.Announce(campaign.Tested));
+        output.WriteLine(Subjects.Announce(campaign.Tested));
         return campaign;
     }
 
@@ -127,7 +127,7 @@ internal static class CampaignSession
     }
 
     /// <summary>Determines and prints the campaign's expected coverage gaps.</summary>
-    private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output)
+    private static Campaign Prepare(CampaignOrder order, TextWriter output)
     {
         var skipped = CampaignPreflight.FindSkipped(order);
         var campaign = order.Campaign.WaiveLacks(skipped);
@@ -136,12 +136,12 @@ internal static class CampaignSession
         var untested = FeatureRuns.FindUntested(order).ToList();
         campaign = campaign with { Unsupported = [.. campaign.IsComplete ? skipped : [], .. features, .. untested] };
         foreach (var item in untested)
-            await output.WriteLineAsync(ErrorLine.Of($"will not be tested: {item.Name}: {item.Why}"));
+            output.WriteLine(ErrorLine.Of($"will not be tested: {item.Name}: {item.Why}"));
         var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);
         foreach (var gap in gaps)
-            await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");
+            output.WriteLine($"will not be tested: {GapText.Describe(gap)}");
         if (GapText.Remedy(campaign, gaps) is { } remedy)
-            await output.WriteLineAsync(remedy);
+            output.WriteLine(remedy);
         return campaign;
     }
 

@@ -58,7 +58,7 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
         {
             using var admission = await context.Queue.EnterAsync(
                 new(WorkKind.Alone, Nodes: 6, Cores: 0) { IsLoaded = true }, stop);
-            await context.Details.WriteLineAsync();
+            context.Details.WriteLine();
             var clock = Stopwatch.StartNew();
             context.Progress.Add(Duration).Measure = () => new(Math.Min(0.9, clock.Elapsed / Duration), "");
             var report = await comparison.RunAsync(folder.Root, stop);
@@ -68,7 +68,7 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
         }
         catch (ArchiveException failure)
         {
-            await context.Output.WriteLineAsync($"cost not archived: {ErrorLine.Of(failure.Message)}");
+            context.Output.WriteLine($"cost not archived: {ErrorLine.Of(failure.Message)}");
         }
         catch (Exception failure) when (
             failure is ClusterException or EngineException or IOException or OperationCanceledException)

@@ -26,7 +26,7 @@ internal static class EarlierNights
         }
         catch (ArchiveException exception)
         {
-            await output.WriteLineAsync($"scenarios run in random order: {ErrorLine.Of(exception.Message)}");
+            output.WriteLine($"scenarios run in random order: {ErrorLine.Of(exception.Message)}");
         }
 
         var own = order.Campaign.Runs.Select(run => run.Id).ToHashSet(StringComparer.Ordinal);
@@ -62,12 +62,12 @@ internal static class EarlierNights
         try
         {
             var reached = await archive.ReadSituationsAsync(SwarmGenerator.Name, SwarmChoice.FirstSeed(night), stop);
-            await output.WriteLineAsync($"earlier nights reached {reached.Count} situations");
+            output.WriteLine($"earlier nights reached {reached.Count} situations");
             return reached;
         }
         catch (ArchiveException exception)
         {
-            await output.WriteLineAsync($"not guided by earlier nights: {ErrorLine.Of(exception.Message)}");
+            output.WriteLine($"not guided by earlier nights: {ErrorLine.Of(exception.Message)}");
             return ImmutableDictionary<Situation, int>.Empty;
         }
     }

@@ -62,7 +62,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             where file is not null && !results.ContainsKey(issue.Id)
             orderby file.Rounds
             select (Issue: issue, File: file)).ToList();
-        await context.Details.WriteLineAsync($"sending the request files of fixed bugs ({sent.Count})");
+        context.Details.WriteLine($"sending the request files of fixed bugs ({sent.Count})");
         var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
         context.Progress.Add(Duration).Measure = () => WorkShare.Of(results.Count, _bugs.Count, "fixed bugs");
         await Task.WhenAll(Enumerable.Range(0, sent.Count).Select(TestAsync));

@@ -59,7 +59,7 @@ internal sealed record PointTargets(PointTable Table)
             return targets;
         if (order.Against is { } against && !await HasPointsAsync(against, order, stop))
         {
-            await output.WriteLineAsync(
+            output.WriteLine(
                 $"no delays or kills at points, because the base has none: {PointProtocol.Remedy}");
             return targets;
         }

@@ -73,7 +73,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
             ShardFile.KeepVerdict(folder, done.Folder);
             return done;
         }
-    
+
         async Task<JudgedRun> LaunchAsync(CampaignRun run, RolloutRequest request, CancellationToken stop)
         {
             RunFolder? made = null;

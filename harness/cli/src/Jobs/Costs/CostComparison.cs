@@ -28,18 +28,18 @@ internal sealed class CostComparison(CostRequest request, TextWriter output)
     /// <exception cref="ClusterException">A cluster does not start or does not serve.</exception>
     public async Task<CostReport> RunAsync(string folder, CancellationToken stop)
     {
-        await output.WriteLineAsync(
+        output.WriteLine(
             $"Comparing {_report.Candidate} with {_report.Baseline} for {(int)request.Duration.TotalSeconds} s: "
             + $"3 nodes each, {request.Clients} clients on the leader, {request.ValueBytes}-byte values");
         await MeasureAsync(stop);
         if (_report.Status == BudgetStatus.Exceeded)
         {
-            await output.WriteLineAsync($"So far, {_report.Describe()}. Confirming that on new clusters.");
+            output.WriteLine($"So far, {_report.Describe()}. Confirming that on new clusters.");
             await MeasureAsync(stop);
         }
 
         foreach (var line in CostText.FormatTable(_report))
-            await output.WriteLineAsync(line);
+            output.WriteLine(line);
         _report.Write(folder);
         await File.WriteAllTextAsync(Path.Combine(folder, "cost.svg"), CostPlot.Draw(_report), stop);
         var benchmarks = CostText.FormatBenchmarks(_report, _series.SelectMany(pairs => pairs));

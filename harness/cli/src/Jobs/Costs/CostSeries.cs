@@ -47,11 +47,11 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
             if (clock.Elapsed - shown < ProgressInterval)
                 continue;
             shown = clock.Elapsed;
-            await output.WriteLineAsync($"  {round + 1} rounds in {(int)shown.TotalSeconds} s");
+            output.WriteLine($"  {round + 1} rounds in {(int)shown.TotalSeconds} s");
         }
 
         if (Duration < request.Duration)
-            await output.WriteLineAsync("  Ending early, because no measure is likely to exceed its budget.");
+            output.WriteLine("  Ending early, because no measure is likely to exceed its budget.");
         return pairs;
 
         bool GoesOn()

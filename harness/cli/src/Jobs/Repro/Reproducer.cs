@@ -241,9 +241,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
 
             if (result is { Verdict: not Verdict.Valid })
                 return result with { Details = [.. FormatSection.Digest(run.Verdict), await KeepAsync(run, stop)] };
-            await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");
+            Output.WriteLine($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");
             if (Known.Of(run.Verdict) == Verdict.Invalid)
-                await Output.WriteLineAsync($"  {ErrorLine.Of(await KeepAsync(run, stop))}");
+                Output.WriteLine($"  {ErrorLine.Of(await KeepAsync(run, stop))}");
             else
                 RunStore.Discard(run.Folder);
             if (result is not null)

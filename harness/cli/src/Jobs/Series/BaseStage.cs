@@ -50,7 +50,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             }
             catch (Exception e) when (e is EngineException or ClusterException or IOException)
             {
-                await output.WriteLineAsync(ErrorLine.Of($"The results were not kept as a base: {e.Message}"));
+                output.WriteLine(ErrorLine.Of($"The results were not kept as a base: {e.Message}"));
             }
         }
 
@@ -67,7 +67,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         {
             Jobs = order.Jobs,
         };
-        await context.Details.WriteLineAsync();
+        context.Details.WriteLine();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt, [.. bugs[one.Id]])).ToList();
         await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))
         {

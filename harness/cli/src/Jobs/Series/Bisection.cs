@@ -30,7 +30,7 @@ internal static class Bisection
         var sought = series.Sought ?? SoughtCause.Any;
         var rate = series.Rates?.Read(sought.Name) ?? default;
         var needed = CountNeeded();
-        await output.WriteLineAsync(PrintableText.Of($"looking for {sought.Name}"));
+        output.WriteLine(PrintableText.Of($"looking for {sought.Name}"));
         await AnnounceAsync();
         var runs = new List<RunSample>();
         try
@@ -87,7 +87,7 @@ internal static class Bisection
 
         async Task<int> EndAsync(int code, string line)
         {
-            await output.WriteLineAsync(PrintableText.Of(line));
+            output.WriteLine(PrintableText.Of(line));
             return code;
         }
     }

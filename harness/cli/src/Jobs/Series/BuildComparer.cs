@@ -57,7 +57,7 @@ internal sealed class BuildComparer : IDisposable
     {
         var defect = plans[0].Requests[0].Plan.Settings.Defect;
         var planted = defect is null ? "" : ", which runs without the planted defects";
-        await _output.WriteLineAsync(PrintableText.Of($"comparing with {_against.Node.Node}{planted}"));
+        _output.WriteLine(PrintableText.Of($"comparing with {_against.Node.Node}{planted}"));
         await PrepareAsync(group, plans);
         var open = plans.ToList();
         try
@@ -152,13 +152,13 @@ internal sealed class BuildComparer : IDisposable
     {
         group.Elapsed = TimeProvider.System.GetElapsedTime(_began).TotalSeconds;
         while (group.Next(_running.Keys) is { } turn && _running.Count < Jobs)
-            await StartRunAsync(plans.First(plan => plan.Runs == turn.Runs), turn);
+            StartRun(plans.First(plan => plan.Runs == turn.Runs), turn);
         foreach (var (_, run) in _running.Where(one => group.IsWorse || one.Key.Runs.IsDecided))
             await run.End.CancelAsync();
         return _running.Count > 0;
     }
 
-    private async Task StartRunAsync(PlanComparison plan, ComparisonTurn turn)
+    private void StartRun(PlanComparison plan, ComparisonTurn turn)
     {
         var request = plan.Requests[turn.Finished % plan.Requests.Count];
         request = turn.IsBase ? _against.Repeat(request) : request;
@@ -166,13 +166,13 @@ internal sealed class BuildComparer : IDisposable
             $"  {(plan.Id.Length == 0 ? "" : $"{plan.Id}: ")}{turn.Build}, run {turn.Finished + 1}");
         if (turn.IsBase && _stored?.Take(request) is { } earlier)
         {
-            await _output.WriteLineAsync($"{label} … (stored result) {SeriesText.Describe(earlier)}");
+            _output.WriteLine($"{label} … (stored result) {SeriesText.Describe(earlier)}");
             turn.Runs.Add(earlier, isBase: true);
             return;
         }
 
         if (!_end.IsCancellationRequested)
-            await _output.WriteLineAsync($"{label} begins");
+            _output.WriteLine($"{label} begins");
         var key = (plan.Id, turn.Build);
         _launchers.TryAdd(key, new QuietRuns($"against-{turn.Build}", _faults) { Policy = plan.Policy });
         var (launcher, end) = (_launchers[key], CancellationTokenSource.CreateLinkedTokenSource(_end.Token));
@@ -197,16 +197,16 @@ internal sealed class BuildComparer : IDisposable
             if (turn.IsBase && turn.Runs.SharedProgram is null)
                 _stored?.Keep(run.Request, result);
             turn.Runs.Add(result, turn.IsBase);
-            await _output.WriteLineAsync($"{run.Label} … {SeriesText.Describe(result)}");
+            _output.WriteLine($"{run.Label} … {SeriesText.Describe(result)}");
         }
         catch (Exception e) when (Explain(e, turn.Build) is { } reason)
         {
             turn.Runs.Interruption = reason;
-            await _output.WriteLineAsync($"{run.Label} … not finished");
+            _output.WriteLine($"{run.Label} … not finished");
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
-            await _output.WriteLineAsync($"{run.Label} … no longer needed");
+            _output.WriteLine($"{run.Label} … no longer needed");
         }
     }
 

@@ -43,7 +43,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
         var open = SortingTime.ListQuestions(context.Runs.Outcomes);
         if (open.Count == 0 || context.Stop.IsCancellationRequested)
             return;
-        await context.Output.WriteLineAsync(
+        context.Output.WriteLine(
             $"\nlooking for {TextLayout.Count(open.Count, "new cause")} on {PrintableText.Of(_result.Build)}");
         var budget = context.Fit(lastGood.Budget);
         var began = TimeProvider.System.GetTimestamp();
@@ -124,7 +124,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
 
             AddLaterFailures(context, left);
             if (plan.Runs.Interruption is { } reason)
-                await context.Output.WriteLineAsync(PrintableText.Of($"{plan.Id}: {reason}"));
+                context.Output.WriteLine(PrintableText.Of($"{plan.Id}: {reason}"));
         }
     }
 

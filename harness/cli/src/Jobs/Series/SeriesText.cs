@@ -14,7 +14,7 @@ internal static class SeriesText
     /// <summary>Prints a label, awaits the run, and completes the line with its result.</summary>
     public static async Task<RunSample> ShowAsync(string label, Func<Task<RunSample>> run, TextWriter output)
     {
-        await output.WriteAsync($"  {label} … ");
+        output.Write($"  {label} … ");
         await output.FlushAsync(CancellationToken.None);
         RunSample? result = null;
         try
@@ -23,7 +23,7 @@ internal static class SeriesText
         }
         finally
         {
-            await output.WriteLineAsync(Describe(result));
+            output.WriteLine(Describe(result));
         }
     }
 

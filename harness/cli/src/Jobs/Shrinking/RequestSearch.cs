@@ -43,28 +43,28 @@ internal static class RequestSearch
     {
         if (FindWorkload(order.Cause) is null || !File.Exists(order.Folder.History))
             return false;
-        await output.WriteLineAsync(
+        output.WriteLine(
             PrintableText.Of($"replaying the requests on {order.Cause.First.Key}, with one node and no fault"));
         await using var progress = Heartbeat.Start("replaying", Console.Error);
         if (await FindAsync(order, budget, stop) is not { Lines: var lines } found)
         {
-            await output.WriteLineAsync("they do not reproduce it: it may need faults, more nodes or more load");
+            output.WriteLine("they do not reproduce it: it may need faults, more nodes or more load");
             return false;
         }
 
         var path = Path.Combine(order.Folder.Root, "requests.min.txt");
         await File.WriteAllLinesAsync(path, lines, stop);
         var race = found.IsRare ? ", in some tries" : "";
-        await output.WriteLineAsync($"\nThese requests get a wrong answer from an empty node{race}:");
+        output.WriteLine($"\nThese requests get a wrong answer from an empty node{race}:");
         foreach (var line in lines.Take(MaxLines))
-            await output.WriteLineAsync($"  {PrintableText.Of(TextLayout.Shorten(line, MaxWidth))}");
-        await output.WriteLineAsync(PrintableText.Of(TextLayout.Shorten(found.Proof.Message, MaxWidth)));
-        await output.WriteLineAsync($"All {lines.Count} lines in full: {path}");
+            output.WriteLine($"  {PrintableText.Of(TextLayout.Shorten(line, MaxWidth))}");
+        output.WriteLine(PrintableText.Of(TextLayout.Shorten(found.Proof.Message, MaxWidth)));
+        output.WriteLine($"All {lines.Count} lines in full: {path}");
         var (file, obstacle) = await ShrunkTest.WriteAsync(order, found, stop);
         var test = Path.Combine(order.Folder.Root, "repro.txt");
         if (file is not null)
             File.Copy(file, test, overwrite: true);
-        await output.WriteLineAsync(PrintableText.Of(file is null
+        output.WriteLine(PrintableText.Of(file is null
             ? $"There is no file for repro: {obstacle}"
             : $"As a test: elastickv-jepsen repro {ShellWords.Quote(test)}") + "\n");
         return true;

@@ -43,7 +43,7 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
             return;
         var tried = open.Take(order.Jobs * (order.Kind.IsAboutChange ? 1 : MaxTurns)).ToList();
         var rest = tried.Count < open.Count ? $", of {open.Count}" : "";
-        await context.Output.WriteLineAsync(
+        context.Output.WriteLine(
             $"\nlooking for the requests of {TextLayout.Count(tried.Count, "wrong answer")}{rest}");
         var item = new WorkItem(WorkKind.Replay, Nodes: 1, Cores: 0.4)
         {
@@ -53,7 +53,7 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
         await Task.WhenAll(tried.Select(async same =>
         {
             var result = await context.Queue.RunAsync(item, () => SearchAsync(same, context), context.Stop);
-            await context.Output.WriteLineAsync($"  {ErrorLine.Of($"{CauseSorting.Name(same[0].Cause)}: {result}")}");
+            context.Output.WriteLine($"  {ErrorLine.Of($"{CauseSorting.Name(same[0].Cause)}: {result}")}");
         }));
     }
 

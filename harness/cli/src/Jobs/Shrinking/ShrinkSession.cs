@@ -23,15 +23,15 @@ internal static class ShrinkSession
 {
     public static async Task<int> RunAsync(ShrinkOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
-        await output.WriteLineAsync(
+        output.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"looking for a smaller plan that reproduces {order.Cause.Mechanism}: {order.Cause.What}; at most "
                     + $"{order.Budget.TotalMinutes:0.#} min"));
-        await output.WriteLineAsync($"{order.Subject.Driver}\nthe plan has {PlanSize.Of(order.Plan)}");
+        output.WriteLine($"{order.Subject.Driver}\nthe plan has {PlanSize.Of(order.Plan)}");
         var node = order.Subject.Node with { Digest = await Subjects.DigestAsync(order.Subject.Node, engine: null, signals.Stop) };
         if (order.Folder.ReadSubject() is { } recorded && SubjectText.Change(recorded, node) is { } change)
-            await output.WriteLineAsync(change);
+            output.WriteLine(change);
         signals.OnSignal = _ => output.WriteLine("\nStopping: the running cluster is removed, which takes a few seconds. The same command resumes the search.");
         var began = TimeProvider.System.GetTimestamp();
         var hasRequests = await RequestSearch.RunAsync(order, order.Budget / 4, output, signals.Stop);
@@ -39,7 +39,7 @@ internal static class ShrinkSession
         var journalPath = order.FindJournal(node.Digest);
         using var journal = new Journal<Showing>(journalPath);
         if (journal.Entries.Count > 0)
-            await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {journalPath}");
+            output.WriteLine($"resuming: {journal.Entries.Count} finished so far, recorded in {journalPath}");
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
         Tries.RemoveLeftovers(journalPath, store);
         var sought = Identify(order);
@@ -53,23 +53,23 @@ internal static class ShrinkSession
         var result = await shrinker.RunAsync(
             order.Plan, Moment(order.Cause), left > TimeSpan.Zero ? left : TimeSpan.Zero, signals.Stop);
         PlanFile.Write(result.Plan, order.Smallest);
-        await output.WriteLineAsync($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
-        await output.WriteLineAsync(Rate(result));
+        output.WriteLine($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
+        output.WriteLine(Rate(result));
         if (result.IsCutShort)
         {
             var why = signals.Stop.IsCancellationRequested ? "it was stopped" : "the budget ran out";
-            await output.WriteLineAsync($"not finished: {why}; the same command continues the search");
+            output.WriteLine($"not finished: {why}; the same command continues the search");
         }
 
         // A resumed search reports the same runs again.
         var (rates, name) = (new CauseRates(order.Folder, result.Plan), sought.Name);
         if (result.Shown > 0 && rates.Read(name).Runs == 0)
             rates.Add(name, result.Shown, result.Runs);
-        await output.WriteLineAsync($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
+        output.WriteLine($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
             await SaveAsync(order, result, path, output);
         if (!result.IsReproduced)
-            await output.WriteLineAsync("The plan is unconfirmed: no rerun showed the bug. Try a larger --budget.");
+            output.WriteLine("The plan is unconfirmed: no rerun showed the bug. Try a larger --budget.");
         return result.IsReproduced || hasRequests ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
@@ -94,7 +94,7 @@ internal static class ShrinkSession
         await File.WriteAllTextAsync(path, ScenarioExport.Format(result.Plan, description));
         string[] defect = result.Plan.Settings.Defect is { } planted ? ["--defect", planted] : [];
         var command = ShellWords.Join([Executable.Name, "scenario", path, .. ReplayCommand.Options(order.Subject.Node), .. defect]);
-        await output.WriteLineAsync($"saved as a scenario: {command}");
+        output.WriteLine($"saved as a scenario: {command}");
     }
 
     /// <summary>

@@ -49,7 +49,7 @@ internal sealed class RedisOracle(string? searchPath)
         using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
         var arguments = _knowsChannels ? Arguments.Add("&*") : Arguments;
         var command = new ProcessCommand(program, arguments, folder.Path, ImmutableDictionary<string, string>.Empty);
-        var server = await ChildProcess.StartAsync(command, registry, _ => { });
+        var server = ChildProcess.Start(command, registry, _ => { });
         try
         {
             await using var sender = new RequestSender(_ => new IPEndPoint(IPAddress.Loopback, 0), TimeProvider.System)

@@ -45,7 +45,7 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         var subject = request.Scope == ComparisonScope.Lives
             ? "Running the lives of an encrypted node"
             : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
-        await details.WriteLineAsync($"{subject} for about "
+        details.WriteLine($"{subject} for about "
             + $"{(int)request.ExpectedDuration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, "
             + $"seed {request.Seed}");
 
@@ -61,9 +61,9 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
             report = report with { Notes = report.Notes.Add(problem) };
         report = (request.Approved?.ApplyTo(Examples.AddTo(report)) ?? report).WriteReproductions(folder);
         foreach (var line in report.ListDetails())
-            await details.WriteLineAsync(line);
+            details.WriteLine(line);
         report.Write(folder);
-        await details.WriteLineAsync($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
+        details.WriteLine($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
         return report;
     }
 

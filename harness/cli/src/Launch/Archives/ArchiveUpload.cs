@@ -29,7 +29,7 @@ internal static class ArchiveUpload
         {
             await Task.Run(() => target.AddAsync(RunExtract.Of(run, verdict), cancellationToken), cancellationToken);
             if (archive is not null)
-                await output.WriteLineAsync($"archived in {target.Address}");
+                output.WriteLine($"archived in {target.Address}");
         }
         catch (StoreException)
         {
@@ -45,7 +45,7 @@ internal static class ArchiveUpload
                     run.Folder.Target,
                     .. archive is null ? [] : (string[])["--to", archive.Address]
                 ]);
-            await output.WriteLineAsync($"not archived: {reason}. The run is stored; archive it later with: {command}");
+            output.WriteLine($"not archived: {reason}. The run is stored; archive it later with: {command}");
         }
     }
 }

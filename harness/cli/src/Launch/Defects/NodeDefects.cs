@@ -18,13 +18,10 @@ internal static class NodeDefects
     {
         try
         {
-            using var node = Process.Start(new ProcessStartInfo(binary, [Command]) { RedirectStandardOutput = true, RedirectStandardError = true, UseShellExecute = false })!;
-            var errors = node.StandardError.ReadToEndAsync(stop);
-            var lines = await node.StandardOutput.ReadToEndAsync(stop);
-            await errors;
-            await node.WaitForExitAsync(stop);
-            if (node.ExitCode == 0)
-                return [.. lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(PlantedDefect.Parse)];
+            var node = await Process.RunAndCaptureTextAsync(binary, [Command], stop);
+            var lines = node.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+            if (node.ExitStatus.ExitCode == 0)
+                return [.. lines.Select(PlantedDefect.Parse)];
         }
         catch (Exception exception) when (exception is Win32Exception or FormatException)
         {

@@ -13,20 +13,21 @@ internal static class KeptCluster
         // An interrupted run has already consumed the first Ctrl-C.
         var end = signals.Stop.IsCancellationRequested ? signals.Abandon : signals.Stop;
         signals.OnSignal = _ => output.WriteLine("Removing the cluster: a few seconds.");
-        await output.WriteLineAsync();
-        await output.WriteLineAsync("The nodes are still running; they were only paused while their disks were captured:");
+        output.WriteLine();
+        output.WriteLine("The nodes are still running; they were only paused while their disks were captured:");
         foreach (var node in cluster.Nodes)
         {
             var state = node.State == NodeState.Running
                 ? $"redis-cli -h {node.Redis.Address} -p {node.Redis.Port}    gRPC at {node.Admin}"
                 : ErrorLine.Of($"is down: {node.LastExit?.LastLine}");
-            await output.WriteLineAsync($"  {node.Id}  {state}");
+            output.WriteLine($"  {node.Id}  {state}");
         }
 
-        await output.WriteLineAsync($"  its KEK is {kek}");
+        output.WriteLine($"  its KEK is {kek}");
         if (cluster is DockerCluster containers)
-            await output.WriteLineAsync($"  its containers: docker ps --filter label={containers.Label}; each node's toolbox container shares its network and volumes");
-        await output.WriteLineAsync("Press Ctrl-C to stop and remove it.");
+            output.WriteLine($"  its containers: docker ps --filter label={containers.Label}; each node's toolbox "
+                + "container shares its network and volumes");
+        output.WriteLine("Press Ctrl-C to stop and remove it.");
         await Task.Delay(Timeout.InfiniteTimeSpan, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

@@ -44,7 +44,7 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
     /// <exception cref="ClusterException">The cluster cannot be made.</exception>
     public static async Task<NodeSupport> ProbeAsync(RolloutRequest request, TextWriter output, CancellationToken stop)
     {
-        await output.WriteLineAsync($"probing what {request.Subject.Node} supports");
+        output.WriteLine($"probing what {request.Subject.Node} supports");
         var folder = new RunStore(request.Store).Create(FolderName, DateTimeOffset.UtcNow);
         try
         {

@@ -29,14 +29,14 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
     public async Task<JudgedRun> RunAsync(RolloutRequest request, Action<RunFolder> created)
     {
         var programs = PlanPrograms.Locate(request.Plan, request.Subject);
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
-        await output.WriteLineAsync($"{request.Driver}");
-        await output.WriteLineAsync(PlanText.Of(request.Plan));
+        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
+        output.WriteLine($"{request.Driver}");
+        output.WriteLine(PlanText.Of(request.Plan));
 
         var display = new ProgressDisplay(output, request.IsVerbose);
         signals.OnSignal = again => display.WriteLine(StopText.Of(RunStage.Starting, again));
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
-        await output.WriteLineAsync(Subjects.Announce(new Provenance([subject], Started: null)));
+        output.WriteLine(Subjects.Announce(new Provenance([subject], Started: null)));
         var store = new RunStore(request.Store);
         var folder = store.Create(request.Name, DateTimeOffset.UtcNow);
         created(folder);
@@ -57,14 +57,14 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             RunFormats.Write(folder);
             if (purpose.IsShown)
                 store.MarkLatest(folder);
-            await output.WriteLineAsync($"run  {folder.Root}");
+            output.WriteLine($"run  {folder.Root}");
             if (request.Recorded is { } recorded && SubjectText.Change(recorded, subject) is { } change)
-                await output.WriteLineAsync(change);
+                output.WriteLine(change);
             await RunAsync(request with { Subject = subject }, cluster, clock, folder, display);
             if (request.Keep)
             {
                 verdict = await JudgeAsync();
-                await ending.PrintAsync();
+                ending.Print();
                 await KeptCluster.ShowAsync(cluster, folder.Kek, output, signals);
             }
         }
@@ -79,7 +79,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         if (compacts && (purpose.IsShown || verdict.Verdict != Verdict.Valid))
             await ending.CompactAsync(verdict.Verdict == Verdict.Valid, signals.Abandon);
         if (!request.Keep)
-            await ending.PrintAsync();
+            ending.Print();
         return new JudgedRun(folder, verdict);
 
         // An interrupted run is still checked; only an aborted one gets no verdict.

@@ -45,14 +45,14 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         if (stored.IsPruned)
             return ReadKeptVerdict(stored.Tested);
         var previous = PreviousResult.Read(folder);
-        await output.WriteLineAsync("judging");
+        output.WriteLine("judging");
         await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
         using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
         var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
         new RunLists(folder).WriteLater(known);
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
+        output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
         if (IsVerbose)
-            await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
+            output.Write($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
 
         var digest = RunDigest.Format(stored, verdict, known.Of(verdict));
         var change = previous?.KeepIfChanged(StoredOutcome.Decide(stored, verdict).Verdict) ?? [];
@@ -73,18 +73,18 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         try
         {
             await Task.Run(() => RunCompaction.Compact(folder, target, cancellationToken), CancellationToken.None);
-            await output.WriteLineAsync($"stored {FolderSize.Format(FolderSize.Measure(folder.Root))}");
+            output.WriteLine($"stored {FolderSize.Format(FolderSize.Measure(folder.Root))}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or StoreException or OperationCanceledException)
         {
-            await output.WriteLineAsync(TextLayout.Clip($"not compacted (the compact command does it later): {e.Message}"));
+            output.WriteLine(TextLayout.Clip($"not compacted (the compact command does it later): {e.Message}"));
         }
     }
 
-    public async Task PrintAsync()
+    public void Print()
     {
         foreach (var line in _lastLines)
-            await output.WriteLineAsync(line);
+            output.WriteLine(line);
     }
 
     /// <summary>

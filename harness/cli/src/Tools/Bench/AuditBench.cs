@@ -20,10 +20,10 @@ internal sealed class AuditBench(TextWriter output)
 
     public async Task RunAsync(int rows, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
+        output.WriteLine($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
         var small = await MeasureAsync(rows, cancellationToken);
         var large = await MeasureAsync(10 * rows, cancellationToken);
-        await output.WriteLineAsync(string.Create(
+        output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"at 10 x the size, audit takes {large.Time / small.Time:0.0} x the time "
             + $"and {large.PeakBytes / small.PeakBytes:0.00} x the memory"));
@@ -41,7 +41,7 @@ internal sealed class AuditBench(TextWriter output)
 
         var audit =
             await MeasuredCommand.RunAsync(["audit", "--disk", $"n1={archive}", "--kek", kek], cancellationToken);
-        await output.WriteLineAsync(string.Create(
+        output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"  {rows} encrypted rows in an archive of {new FileInfo(archive).Length >> 20} MiB: exit code "
             + $"{audit.ExitCode}, {audit.Time.TotalSeconds:0.0} s, {audit.PeakBytes / (1 << 20):0} MiB"));

@@ -26,18 +26,32 @@ internal sealed class CheckersBench(TextWriter output)
 
     public async Task RunAsync(int transactions, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
-        await output.WriteLineAsync("history, parsing excluded                        events  verdict    first      best   history     check   limit");
-        await MeasureAsync("1,000,000 operations, 1,000 registers", new(Seed) { Operations = 1_000_000, Keys = 1_000, Clients = 50 }, 0.5, cancellationToken);
-        await MeasureAsync("100,000 operations, 1 register, 20 clients", new(Seed) { Operations = 100_000 }, 0.1, cancellationToken);
-        await MeasureAsync("10,000, 50 clients, 5 % unknown, 1 stale read", Stale(10_000, clients: 50), 0.1, cancellationToken);
-        await MeasureAsync("1,000, 25 clients, five distinct values", new(Seed) { Operations = 1_000, Clients = 25, DistinctValues = 5 }, 10, cancellationToken);
-        await MeasureAsync("100,000, five distinct values, 1 stale read", Repeated(100_000), 2, cancellationToken);
-        await MeasureAsync("1,000, 60 crashed cas, 1 stale read", Repeated(1_000, crashed: 60), 1, cancellationToken);
-        await output.WriteLineAsync();
+        output.WriteLine($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
+        output.WriteLine(
+            "history, parsing excluded                        events  verdict    first      best   history     check"
+            + "   limit");
+        Measure(
+            "1,000,000 operations, 1,000 registers",
+            new(Seed) { Operations = 1_000_000, Keys = 1_000, Clients = 50 },
+            0.5,
+            cancellationToken);
+        Measure(
+            "100,000 operations, 1 register, 20 clients",
+            new(Seed) { Operations = 100_000 },
+            0.1,
+            cancellationToken);
+        Measure("10,000, 50 clients, 5 % unknown, 1 stale read", Stale(10_000, clients: 50), 0.1, cancellationToken);
+        Measure(
+            "1,000, 25 clients, five distinct values",
+            new(Seed) { Operations = 1_000, Clients = 25, DistinctValues = 5 },
+            10,
+            cancellationToken);
+        Measure("100,000, five distinct values, 1 stale read", Repeated(100_000), 2, cancellationToken);
+        Measure("1,000, 60 crashed cas, 1 stale read", Repeated(1_000, crashed: 60), 1, cancellationToken);
+        output.WriteLine();
         await MeasureFilesAsync(transactions, cancellationToken);
-        await output.WriteLineAsync();
-        await CompareAsync(cancellationToken);
+        output.WriteLine();
+        Compare(cancellationToken);
     }
 
     private static SyntheticRegisters Stale(int operations, int clients) =>
@@ -46,7 +60,7 @@ internal sealed class CheckersBench(TextWriter output)
     private static SyntheticRegisters Repeated(int operations, int crashed = 0) =>
         new(Seed) { Operations = operations, Clients = 10, DistinctValues = 5, CrashedCas = crashed, PlantStaleRead = true };
 
-    private async Task MeasureAsync(string name, SyntheticRegisters registers, double limit, CancellationToken cancellationToken)
+    private void Measure(string name, SyntheticRegisters registers, double limit, CancellationToken cancellationToken)
     {
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var table = CallTable.Pair(registers.Make());
@@ -57,7 +71,7 @@ internal sealed class CheckersBench(TextWriter output)
         var checkBytes = GC.GetTotalAllocatedBytes(precise: true) - allocated;
         var best = Enumerable.Range(0, Runs).Min(_ => Time(() => checker.Check(table, cancellationToken).Verdict).Time);
         GC.KeepAlive(table);
-        await output.WriteLineAsync(string.Create(
+        output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{name,-46} {table.EventCount,9}  {VerdictName.Of(verdict),-7} {Seconds(first)} {Seconds(best)} "
                 + $"{historyBytes / Megabyte,6:0} MiB {checkBytes / Megabyte,6:0} MiB {limit,5} s"));
@@ -65,7 +79,7 @@ internal sealed class CheckersBench(TextWriter output)
 
     private async Task MeasureFilesAsync(int transactions, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync(
+        output.WriteLine(
             "file                                             events  verdict    parse     check      size      rate   "
             + "    peak memory   target");
         await MeasureFileAsync("rw-register", HistoryFormat.JsonLines, Snapshots(10_000, registers: true), "5 s", Snapshot, cancellationToken);
@@ -99,7 +113,7 @@ internal sealed class CheckersBench(TextWriter output)
             var bytes = new FileInfo(path).Length;
             var verdict = VerdictName.Of(judgement.Report.Result.Verdict);
             var rate = bytes / judgement.ParseTime.TotalSeconds / 1e6;
-            await output.WriteLineAsync(string.Create(
+            output.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{$"{model}, {consistency ?? FormatNames.NameOf(format)}",-46} {judgement.Events,9}  {verdict,-7} "
                     + $"{Seconds(judgement.ParseTime)} {Seconds(judgement.CheckTime)} {bytes / 1e6,6:0} MB {rate,6:0} "
@@ -125,25 +139,26 @@ internal sealed class CheckersBench(TextWriter output)
             writer.Append(chunk);
     }
 
-    private async Task CompareAsync(CancellationToken cancellationToken)
+    private void Compare(CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync(
+        output.WriteLine(
             "zone check compared with general search                  zones     search   ratio");
         var search = new LinearizabilityChecker(LinearizableModel.Register().BySearch(), Limits);
-        await CompareAsync(
+        Compare(
             "2,000 operations, 8 clients: backtracking search",
             Stale(2_000, clients: 8),
             table => search.Check(table, cancellationToken).Verdict,
             cancellationToken);
         var small = new SyntheticRegisters(Seed) { Operations = 24, Clients = 7, PlantStaleRead = true };
-        await CompareAsync(
+        Compare(
             "24 operations, 7 clients: all permutations",
             small,
             table => new EveryOrder(table).IsLinearizable() ? Verdict.Valid : Verdict.Invalid,
             cancellationToken);
     }
 
-    private async Task CompareAsync(string name, SyntheticRegisters registers, Func<CallTable, Verdict> other, CancellationToken cancellationToken)
+    private void Compare(
+        string name, SyntheticRegisters registers, Func<CallTable, Verdict> other, CancellationToken cancellationToken)
     {
         var table = CallTable.Pair(registers.Make());
         var zones = new LinearizabilityChecker(limits: Limits);
@@ -152,7 +167,7 @@ internal sealed class CheckersBench(TextWriter output)
         if (verdict != otherVerdict)
             throw new InvalidOperationException(
                 $"{name}: the zone check gives {verdict}, but the search gives {otherVerdict}");
-        await output.WriteLineAsync(string.Create(
+        output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{name,-50} {fast.TotalMilliseconds,8:0.00} ms {slow.TotalMilliseconds,8:0.0} ms {slow / fast,7:0} x"));
     }

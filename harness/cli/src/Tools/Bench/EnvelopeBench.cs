@@ -16,11 +16,11 @@ internal sealed class EnvelopeBench(NodeBenchOptions options, TextWriter output)
         var fields = await MeasureAsync(cancellationToken);
         if (fields is null)
         {
-            await output.WriteLineAsync("  envelope           this node has no envelope benchmark");
+            output.WriteLine("  envelope           this node has no envelope benchmark");
             return;
         }
 
-        await output.WriteLineAsync(
+        output.WriteLine(
             $"  envelope           {fields("seal_open_per_second")} encrypt/decrypt pairs per second, "
             + $"{fields("ratio")} of raw AesGcm (target {Goal:0.0}), {fields("ratio_without_aad")} of raw AesGcm "
             + "without AAD");
@@ -31,17 +31,16 @@ internal sealed class EnvelopeBench(NodeBenchOptions options, TextWriter output)
     /// </summary>
     private async Task<Func<string, string>?> MeasureAsync(CancellationToken cancellationToken)
     {
-        var start = new ProcessStartInfo(options.NodeBinary) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var argument in new[] { "admin", "encryption", "bench-envelope", "--value-bytes", $"{options.ValueBytes}" })
-            start.ArgumentList.Add(argument);
-        using var process = Process.Start(start)!;
-        var error = process.StandardError.ReadToEndAsync(cancellationToken);
-        var line = await process.StandardOutput.ReadToEndAsync(cancellationToken);
-        await error;
-        await process.WaitForExitAsync(cancellationToken);
-        if (process.ExitCode != 0)
+        var node = await Process.RunAndCaptureTextAsync(
+            options.NodeBinary,
+            ["admin", "encryption", "bench-envelope", "--value-bytes", $"{options.ValueBytes}"],
+            cancellationToken);
+        if (node.ExitStatus.ExitCode != 0)
             return null;
-        var fields = line.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Select(word => word.Split('=')).Where(pair => pair.Length == 2).ToDictionary(pair => pair[0], pair => pair[1]);
+        var fields = node.StandardOutput.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
+            .Select(word => word.Split('='))
+            .Where(pair => pair.Length == 2)
+            .ToDictionary(pair => pair[0], pair => pair[1]);
         return name => fields.GetValueOrDefault(name, Unknown);
     }
 }

@@ -36,7 +36,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     /// <param name="timeLimit">The duration of the smaller run.</param>
     public async Task RunAsync(TimeSpan timeLimit, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
+        output.WriteLine($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
         using var store = TemporaryFolder.Create("bench");
         var usual = RandomPlans.Defaults with { TimeLimit = timeLimit };
         var small = await MeasureAsync("default run", usual, FaultNames.Everything, store.Path, cancellationToken);
@@ -52,7 +52,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
 
         // Faults keep clients waiting: with them, ten times the operations would take twice as long.
         var large = await MeasureAsync("larger run", larger, "none", store.Path, cancellationToken);
-        await output.WriteLineAsync(string.Create(
+        output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"checking takes {small.Check / small.Run:0.00} of the default run's length (target: 0.10) and "
             + $"{small.PeakBytes / TargetBytes:0.00} of {TargetBytes / Megabyte:0} MiB; at "
@@ -64,7 +64,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         string name, PlanSettings settings, string faults, string store, CancellationToken cancellationToken)
     {
         var plan = RandomPlans.Generate(Seed, settings, faults, Driver.Process, FaultCatalogue.All);
-        await output.WriteLineAsync($"{name}: {PlanText.Of(plan)}");
+        output.WriteLine($"{name}: {PlanText.Of(plan)}");
         var subject = new CampaignSubject(
             new DriverChoice(Driver.Process, "benchmark"), MachineAbilities.OfProcesses, Subjects.Name(Driver.Process, nodeBinary, image: null, commit: null));
         var judged = await new RunLauncher(FaultCatalogue.All)
@@ -75,7 +75,7 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
             TimeSpan.FromSeconds(TimelineReader.ReadFile(judged.Folder.Timeline)[^1].Time / 1e9),
             time,
             peak);
-        await output.WriteLineAsync(string.Create(
+        output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"  {VerdictName.Of(judged.Verdict.Verdict)}, {result.Operations} operations in {result.Run.TotalSeconds:0} s; "
             + $"checked in {time.TotalSeconds:0.0} s and {peak / Megabyte:0} MiB"));

@@ -19,15 +19,14 @@ internal static class ManyFiles
         var folder = Directory.CreateTempSubdirectory("jepsen-bench-");
         try
         {
-            var start = new ProcessStartInfo(Environment.ProcessPath!) { RedirectStandardOutput = true, UseShellExecute = false };
-            foreach (var argument in Check.Concat(Enumerable.Range(0, Files).Select(seed => Write(folder.FullName, seed))))
-                start.ArgumentList.Add(argument);
+            var files = Enumerable.Range(0, Files).Select(seed => Write(folder.FullName, seed)).ToList();
             var started = Stopwatch.GetTimestamp();
-            using var process = Process.Start(start)!;
-            var lines = (await process.StandardOutput.ReadToEndAsync(cancellationToken)).Count(letter => letter == '\n');
-            await process.WaitForExitAsync(cancellationToken);
+            var check = await Process.RunAndCaptureTextAsync(
+                Environment.ProcessPath!, [.. Check, .. files], cancellationToken);
+            var lines = check.StandardOutput.Count(letter => letter == '\n');
             var time = Stopwatch.GetElapsedTime(started).TotalSeconds;
-            await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{$"{lines} logs in one call",-46} {time,30:0.000} s {"1 s",55}"));
+            output.WriteLine(string.Create(
+                CultureInfo.InvariantCulture, $"{$"{lines} logs in one call",-46} {time,30:0.000} s {"1 s",55}"));
         }
         finally
         {

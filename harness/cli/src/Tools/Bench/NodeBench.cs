@@ -24,7 +24,7 @@ internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
             await using var clear = await StartAsync(Path.Combine(folder.FullName, "clear"), cancellationToken);
             await using var encrypted = await StartAsync(Path.Combine(folder.FullName, "encrypted"), cancellationToken);
             await encrypted.EncryptAsync(cancellationToken);
-            await output.WriteLineAsync(
+            output.WriteLine(
                 $"3 nodes, {options.Clients} clients on the leader, {options.ValueBytes}-byte values, "
                 + $"{options.Lasts.TotalSeconds:0} s per load in {Rounds} rounds");
             await MeasureAsync(clear, encrypted, cancellationToken);

@@ -15,7 +15,7 @@ internal static class Report
 
     public static async Task WriteClearAsync(TextWriter output, LoadResult sets, LoadResult gets)
     {
-        await output.WriteLineAsync("                     per second   median       p99   refused   ratio");
+        output.WriteLine("                     per second   median       p99   refused   ratio");
         await WriteAsync(
             output, "SET unencrypted", sets, $"{sets.PerSecond / UpstreamSets:0.0} x upstream's {UpstreamSets:0}");
         await WriteAsync(

@@ -80,12 +80,13 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         }
 
         var table = new ScanReport(options, ScanTime.Best(cat), ScanTime.Best(grep));
-        await output.WriteAsync(table.Head());
-        await output.WriteAsync(table.Line(Count(OwnValues, "canary values"), ScanTime.Best(ownScan), 1, ownMemory));
-        await output.WriteAsync(table.Line(Count(ArbitraryValues, "arbitrary values"), ScanTime.Best(arbitraryScan), 0.25, arbitraryMemory));
-        await output.WriteAsync(table.Line("canary values, log text", ScanTime.Best(logScan)));
-        await output.WriteAsync(table.Line("canary values, base64 text", ScanTime.Best(dumpScan)));
-        await output.WriteAsync(table.Line("one repeated letter", ScanTime.Best(letterScan), ScanTime.Best(logScan)));
+        output.Write(table.Head());
+        output.Write(table.Line(Count(OwnValues, "canary values"), ScanTime.Best(ownScan), 1, ownMemory));
+        output.Write(table.Line(
+            Count(ArbitraryValues, "arbitrary values"), ScanTime.Best(arbitraryScan), 0.25, arbitraryMemory));
+        output.Write(table.Line("canary values, log text", ScanTime.Best(logScan)));
+        output.Write(table.Line("canary values, base64 text", ScanTime.Best(dumpScan)));
+        output.Write(table.Line("one repeated letter", ScanTime.Best(letterScan), ScanTime.Best(logScan)));
     }
 
     private static string Count(int values, string what) =>

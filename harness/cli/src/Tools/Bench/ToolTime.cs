@@ -11,15 +11,9 @@ internal static class ToolTime
     /// <exception cref="BadInputException">The command is not there.</exception>
     public static async Task<ScanTime> OfAsync(string command, string file, CancellationToken cancellationToken)
     {
-        var start = new ProcessStartInfo("bash") { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var argument in new[] { "-c", $"TIMEFORMAT='%R %U %S'; time {command}; true", "bench", file })
-            start.ArgumentList.Add(argument);
-        start.Environment["LC_ALL"] = "C";
-        using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync(cancellationToken);
-        var text = await process.StandardError.ReadToEndAsync(cancellationToken);
-        await output;
-        await process.WaitForExitAsync(cancellationToken);
+        var script = $"export LC_ALL=C; TIMEFORMAT='%R %U %S'; time {command}; true";
+        var bash = await Process.RunAndCaptureTextAsync("bash", ["-c", script, "bench", file], cancellationToken);
+        var text = bash.StandardError;
         var words = text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
         if (words.Length != 3)
             throw new BadInputException($"cannot time '{command}': {text.Split('\n')[0]}");

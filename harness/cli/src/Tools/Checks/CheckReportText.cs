@@ -13,41 +13,41 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
     private const int MaxFindings = 10;
     private const double Megabyte = 1_000_000;
 
-    public async Task WriteAsync(TextWriter output)
+    public void Write(TextWriter output)
     {
         var result = judgement.Report.Result;
-        await WriteAsync(output, "verdict", VerdictName.Of(result.Verdict));
+        Write(output, "verdict", VerdictName.Of(result.Verdict));
         var consistency = judgement.Report.Consistency ?? order.Request.Consistency;
-        await WriteAsync(output, "model", consistency is null ? order.Model.Name : $"{order.Model.Name}, {consistency}");
-        await WriteAsync(output, "history", History());
+        Write(output, "model", consistency is null ? order.Model.Name : $"{order.Model.Name}, {consistency}");
+        Write(output, "history", History());
         if (input.IgnoredFields is [_, ..] ignored)
-            await WriteAsync(output, "ignored", $"the fields {string.Join(", ", ignored)}");
-        await WriteAsync(output, "parse", $"{Seconds(judgement.ParseTime)}{ParseRate()}");
-        await WriteAsync(output, "check", Seconds(judgement.CheckTime));
-        await WriteAsync(output, "memory", Text($"{PeakBytes() / (1 << 20)} MiB peak"));
+            Write(output, "ignored", $"the fields {string.Join(", ", ignored)}");
+        Write(output, "parse", $"{Seconds(judgement.ParseTime)}{ParseRate()}");
+        Write(output, "check", Seconds(judgement.CheckTime));
+        Write(output, "memory", Text($"{PeakBytes() / (1 << 20)} MiB peak"));
         if (!result.Looked.IsEmpty)
-            await WriteAsync(
+            Write(
                 output,
                 "examined",
                 string.Join(", ", result.Looked.Select(entry => Text($"{entry.Key} {entry.Value}"))));
-        await WriteReasonsAsync(output, result);
+        WriteReasons(output, result);
     }
 
-    private async Task WriteReasonsAsync(TextWriter output, CheckResult result)
+    private void WriteReasons(TextWriter output, CheckResult result)
     {
         if (result.Findings.IsEmpty)
             return;
-        await output.WriteLineAsync();
+        output.WriteLine();
         foreach (var finding in result.Findings.Take(MaxFindings))
-            await output.WriteLineAsync(PrintableText.Of($"{finding.Kind}: {finding.Text}"));
+            output.WriteLine(PrintableText.Of($"{finding.Kind}: {finding.Text}"));
         if (result.Findings.Length > MaxFindings)
-            await output.WriteLineAsync(Text($"… and {result.Findings.Length - MaxFindings} more."));
+            output.WriteLine(Text($"… and {result.Findings.Length - MaxFindings} more."));
         if (result.Findings.Any(finding => finding.Kind == "not-in-model"))
-            await output.WriteLineAsync("If the model knows that operation under another name, use --rename THEIRS=OURS.");
+            output.WriteLine("If the model knows that operation under another name, use --rename THEIRS=OURS.");
         if (judgement.Report.Explanation is not { } explanation)
             return;
-        await output.WriteLineAsync();
-        await output.WriteAsync(PrintableText.OfLines(explanation.Text));
+        output.WriteLine();
+        output.Write(PrintableText.OfLines(explanation.Text));
     }
 
     private string History()
@@ -74,6 +74,6 @@ internal sealed class CheckReportText(CheckOrder order, string file, HistoryInpu
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private static Task WriteAsync(TextWriter output, string name, string text) =>
-        output.WriteLineAsync($"{name,-9} {PrintableText.Of(text)}");
+    private static void Write(TextWriter output, string name, string text) =>
+        output.WriteLine($"{name,-9} {PrintableText.Of(text)}");
 }

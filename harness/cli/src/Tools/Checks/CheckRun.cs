@@ -36,9 +36,9 @@ internal static class CheckRun
         using var input = Open(order, file);
         var judgement = await JudgeAsync(order, file, input, stop);
         if (order.IsJson)
-            await output.WriteLineAsync(CheckReportJson.Of(order, file, input, judgement));
+            output.WriteLine(CheckReportJson.Of(order, file, input, judgement));
         else
-            await new CheckReportText(order, file, input, judgement).WriteAsync(output);
+            new CheckReportText(order, file, input, judgement).Write(output);
         if (order.Svg is not null && judgement.Report.Explanation?.Svg is { } picture)
             await WritePictureAsync(order, picture, output);
         return ExitCode.Of(judgement.Report.Result.Verdict);
@@ -55,7 +55,7 @@ internal static class CheckRun
             var judgement = await JudgeAsync(order, file, input, stop);
             var result = judgement.Report.Result;
             var reason = result.Findings.IsEmpty ? "" : $"  {result.Findings[0].Kind}: {result.Findings[0].Text}";
-            await output.WriteLineAsync(
+            output.WriteLine(
                 order.IsJson
                     ? CheckReportJson.Of(order, file, input, judgement)
                     : PrintableText.Of($"{VerdictName.Of(result.Verdict),-9} {file}{reason}"));
@@ -63,7 +63,7 @@ internal static class CheckRun
         }
         catch (BadInputException e)
         {
-            await output.WriteLineAsync(
+            output.WriteLine(
                 order.IsJson
                     ? CheckReportJson.OfBadInput(file, e.Message)
                     : PrintableText.Of($"{"bad input",-9} {e.Message}"));
@@ -181,6 +181,6 @@ internal static class CheckRun
         }
 
         if (!order.IsJson)
-            await output.WriteLineAsync($"picture   {PrintableText.Of(result)}");
+            output.WriteLine($"picture   {PrintableText.Of(result)}");
     }
 }

@@ -41,7 +41,7 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
         var scratch = new Dictionary<string, string>(StringComparer.Ordinal) { ["GOTMPDIR"] = work.Path };
         var instrumenter = Path.Combine(work.Path, "instrumenter");
         var sources = await ExtractAsync(work.Path, stop);
-        await output.WriteLineAsync($"instrumenting {ErrorLine.Of(Path.GetFullPath(Source))}");
+        output.WriteLine($"instrumenting {ErrorLine.Of(Path.GetFullPath(Source))}");
         await using var waiting = Heartbeat.Start("building", output, seconds: 15);
 
         // The checkout's go.mod chooses the toolchain, whose parser knows the syntax of the checkout.

@@ -31,7 +31,9 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
                 continue;
             }
 
-            await output.WriteAsync($"{outcomes.Count + 1,4} of {trials.Length}  {trial.Row} in {trial.Scenario.Name}, seed {trial.Seed}: ");
+            output.Write(
+                $"{outcomes.Count + 1,4} of {trials.Length}  {trial.Row} in {trial.Scenario.Name}, "
+                + $"seed {trial.Seed}: ");
             await output.FlushAsync();
             var outcome = await TrialRun.RunAsync(trial, requestOf(trial), new RunLauncher(faults), signals.Stop);
             if (outcome is null)
@@ -39,20 +41,20 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
             outcomes.Add(outcome);
             records[(trial.Row, trial.Seed)] = TrialRecord.Of(outcome, Subjects.SuiteVersion);
             results?.Append(records[(trial.Row, trial.Seed)]);
-            await output.WriteLineAsync($"{outcome}");
+            output.WriteLine($"{outcome}");
         }
 
         var matrix = new Matrix(known, outcomes);
         matrix.Write(output);
         // Scripts match the start of these three lines.
         if (matrix.Missed.Length > 0)
-            await output.WriteLineAsync($"\nmissed: {matrix.Missed}");
+            output.WriteLine($"\nmissed: {matrix.Missed}");
         if (matrix.FalsePositives.Length > 0)
-            await output.WriteLineAsync($"\nblamed in: {matrix.FalsePositives}\n(invalid although no defect was planted)");
+            output.WriteLine($"\nblamed in: {matrix.FalsePositives}\n(invalid although no defect was planted)");
         if (matrix.Undecided.Length > 0)
-            await output.WriteLineAsync($"\nundecided in: {matrix.Undecided}\n(every run there was unknown)");
+            output.WriteLine($"\nundecided in: {matrix.Undecided}\n(every run there was unknown)");
         if (trials.IsEmpty)
-            await output.WriteLineAsync("No runs were selected, so nothing was measured.");
+            output.WriteLine("No runs were selected, so nothing was measured.");
         else if (report is not null)
             Write(matrix, outcomes, report);
         if (outcomes.Count < trials.Length)

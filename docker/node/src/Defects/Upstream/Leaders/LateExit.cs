@@ -96,7 +96,7 @@ internal sealed class LateExit() : Plantable("U-50")
             }
             catch (NotLeaderException error) when (error.MayHaveHappened)
             {
-                await Task.WhenAny(failure, Task.Delay(ReportTimeout));
+                await ((Task)failure).WaitAsync(ReportTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (failure.IsCompleted && await failure is EncryptionException halt)
                     throw new InvalidOperationException(UpstreamErrorText.Halt(halt, sidecar: ""), error);
                 throw;
