@@ -11,7 +11,11 @@ internal static class AwsClients
 {
     private static readonly BasicAWSCredentials DummyCredentials = new("none", "none");
 
-    static AwsClients() => RuntimePipelineCustomizerRegistry.Instance.Register(new SingleTry());
+    static AwsClients()
+    {
+        RuntimePipelineCustomizerRegistry.Instance.Register(new SingleTry());
+        RuntimePipelineCustomizerRegistry.Instance.Register(new WithoutOperationName());
+    }
 
     /// <summary>Creates an SDK client for a node's endpoint, with dummy credentials and the given timeout.</summary>
     public static TClient Create<TClient, TConfig>(Func<AWSCredentials, TConfig, TClient> create, TConfig config, IPEndPoint server, TimeSpan limit)

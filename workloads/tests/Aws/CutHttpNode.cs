@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -31,6 +32,9 @@ internal sealed class CutHttpNode : IDisposable
     /// <summary>The last of them, with its head.</summary>
     public string Last { get; private set; } = "";
 
+    /// <summary>The method and target of each.</summary>
+    public ConcurrentQueue<string> Targets { get; } = new();
+
     public void Dispose() => _listener.Dispose();
 
     private async Task ServeAsync()
@@ -54,11 +58,13 @@ internal sealed class CutHttpNode : IDisposable
             while (await ReceiveAsync(connection) is { } request)
             {
                 Last = request;
+                Targets.Enqueue(request[..request.IndexOf(" HTTP/", StringComparison.Ordinal)]);
                 var number = Interlocked.Increment(ref _requests);
                 if (number > _answers.Length)
                     return;
                 var body = _answers[number - 1];
-                await SendAsync(connection, $"HTTP/1.1 200 OK\r\nETag: \"tag\"\r\nContent-Length: {body.Length}\r\n\r\n{body}");
+                await SendAsync(
+                    connection, $"HTTP/1.1 200 OK\r\nETag: \"tag-1\"\r\nContent-Length: {body.Length}\r\n\r\n{body}");
             }
         }
     }

@@ -15,6 +15,25 @@ internal sealed class ObjectBucketTests
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
+    /// <summary>A new release of the SDK must not change what the real node is asked.</summary>
+    [Test]
+    public async Task Requests_have_only_the_parameters_that_the_real_node_was_recorded_with()
+    {
+        using var node = new CutHttpNode(isReset: false, "", "x", Begun, "");
+        await using var bucket = new ObjectBucket(node.Address, Limit);
+
+        await bucket.PutAsync("o1", "x", CancellationToken.None);
+        await bucket.GetAsync("o1", CancellationToken.None);
+        await bucket.UploadAsync("o1", ["x"], CancellationToken.None);
+        await bucket.FindTagAsync("o1", CancellationToken.None);
+
+        Assert.That(node.Targets.Distinct(), Is.EqualTo(
+        [
+            "PUT /jepsen/o1", "GET /jepsen/o1", "POST /jepsen/o1?uploads", "PUT /jepsen/o1?partNumber=1&uploadId=u",
+            "POST /jepsen/o1?uploadId=u", "GET /jepsen/?list-type=2&max-keys=1&prefix=o1",
+        ]));
+    }
+
     [Test]
     public async Task A_put_whose_response_is_cut_off_is_sent_once_and_is_indeterminate([Values] bool isReset)
     {
