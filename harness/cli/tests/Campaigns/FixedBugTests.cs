@@ -69,7 +69,7 @@ internal sealed class FixedBugTests
         var merged = await CommandLineRun.OfAsync("merge", folder.At("store"), "--out", folder.At("out"));
 
         Assert.That((run.Code, merged.Code), Is.EqualTo((1, 1)), run.Output + run.Error);
-        Assert.That(run.Output, Does.Contain("Y did not come back").And.Match("(?s)X is back.* start +idle"));
+        Assert.That(run.Output, Does.Contain("Y did not come back").And.Match(@"(?s)\n  X is back.*\n1\. X is back"));
         Assert.That((await CommandLineRun.OfAsync("explain", folder.At("out"))).Output, Does.StartWith("# X is back"));
         Assert.That(merged.Output, Does.Contain("INVALID: X is back;").And.Contain("a.go:1 rename"));
         foreach (var report in (string[])["junit.xml", "report.html", "summary.txt", "verdict.json"])

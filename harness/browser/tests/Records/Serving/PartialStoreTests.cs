@@ -91,8 +91,8 @@ internal sealed class PartialStoreTests : IDisposable
             "faults\tnone\tkill",
             "LTRIM is wrong\tnew, 1 violation\t–",
             "U-8: the history is not linearizable\tknown, 1 violation\tknown, 1 violation",
-            "U-70: the history is not linearizable\tknown, 1 violation\t–",
         ]));
+        Assert.That(rows, Has.One.Match("^U-70: Writes of a key .*\tknown, 1 violation\t–$"), "a listed bug's summary");
         Assert.That(rows, Has.One.Match("^build\t.*build-0.*\t.*build-1"));
     }
 

@@ -122,7 +122,7 @@ internal sealed class StorePageTests : IDisposable
     {
         await _page.EvaluateAsync("document.getElementById('list').scrollTop = 1e9");
         await _page.ClickAsync($"#list [aria-rowindex='{Runs}']");
-        await _page.Locator("#details .replay").WaitForAsync();
+        await _page.Locator("#details .replay").First.WaitForAsync();
 
         Assert.That(await _page.InnerTextAsync("#details"), Does.Contain($"elastickv-jepsen judge {_folder.At("store")}/").And.Contain($"elastickv-jepsen rollout --plan {_folder.At("store")}/"));
     }
