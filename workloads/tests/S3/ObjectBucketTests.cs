@@ -30,7 +30,7 @@ internal sealed class ObjectBucketTests
         Assert.That(node.Targets.Distinct(), Is.EqualTo(
         [
             "PUT /jepsen/o1", "GET /jepsen/o1", "POST /jepsen/o1?uploads", "PUT /jepsen/o1?partNumber=1&uploadId=u",
-            "POST /jepsen/o1?uploadId=u", "GET /jepsen/?list-type=2&max-keys=1&prefix=o1",
+            "POST /jepsen/o1?uploadId=u", "GET /jepsen?list-type=2&max-keys=1&prefix=o1",
         ]));
     }
 

@@ -15,7 +15,7 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
 {
     public string Name => "cost";
 
-    public TimeSpan Duration => request.MayEndEarly ? request.Duration / 3 : request.Duration;
+    public TimeSpan Duration => request.MayEndEarly ? request.Duration / 2 : request.Duration;
 
     /// <summary>Its clusters must also be started, encrypted and warmed up.</summary>
     public TimeSpan Reserve => request.Duration + TimeSpan.FromSeconds(30);
