@@ -32,7 +32,10 @@ internal sealed class UpstreamEncryptionCalls(
                 return report;
             report.PurposesById.Clear();
             report.StorageEnvelopeCutoverIndex = 0;
-            applied = await service.Steps.IndexOfState(consensus, applied, context.CancellationToken);
+
+            // As in elastickv, only a leader that was confirmed, and so reports its writers, is confirmed again.
+            if (report.WriterRegistryForCaller.Count > 0)
+                applied = await service.Steps.IndexOfState(consensus, applied, context.CancellationToken);
             report.LatestAppliedIndex = Math.Max(report.LatestAppliedIndex, applied);
             return report;
         });
