@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -52,7 +53,7 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         foreach (var node in step.Life.HasVoters && step.Nodes.FirstOrDefault(node => node.HasFailed) is { } first
             ? [first]
             : step.Nodes.Where(node => node.IsRunning || node.HasFailed))
-            _outcome.Add(node == subject ? LifeOutcome.Status : LifeOutcome.Peer, DescribeStatus(node));
+            _outcome.Add(node == subject ? LifeOutcome.Status : LifeOutcome.Peer, await DescribeStatusAsync(node));
         _outcome.Errors = [.. step.Nodes.Select(node => node.Exit).OfType<NodeExit>().Select(ExitWatcher.ReadError)];
         _outcome.Nodes = [.. step.Nodes.Zip(step.State.Images, DescribeNode)];
         if (_outcome.Exit is not null && subject.Exit is { } exit)
@@ -123,10 +124,16 @@ internal sealed class LifeObserver(StepContext step, DecodedDisk disk)
         _outcome.Files = [.. files];
     }
 
-    private static string DescribeStatus(ScriptedNode node) => node switch
+    /// <summary>
+    /// Describes a halt whose process did not exit in time (U-50). Its logged reason tells one bug from another.
+    /// </summary>
+    internal static string DescribeHalt(string? line) => "its Raft engine stopped"
+        + (line is null ? "" : $" ({ErrorSignature.Of(line)})") + ", but the process had to be killed";
+
+    private async Task<string> DescribeStatusAsync(ScriptedNode node) => node switch
     {
         { Exit: { } exit } => LifeOutcome.Exits + ExitWatcher.ReadError(exit).Signature,
-        { IsHalted: true } => $"{LifeOutcome.Exits}its Raft engine stopped, but the process had to be killed",
+        { IsHalted: true } => LifeOutcome.Exits + DescribeHalt(await node.FindLoggedHaltAsync(step.Stop)),
         _ => LifeOutcome.Runs,
     };
 

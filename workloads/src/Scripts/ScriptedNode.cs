@@ -17,7 +17,8 @@ internal sealed class ScriptedNode(INode node)
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), HeadStart = TimeSpan.FromSeconds(3);
 
-    private bool _hasAnswered, _hasLoggedHalt;
+    private bool _hasAnswered;
+    private string? _loggedHalt;
     private StartChange? _flags = new();
 
     /// <summary>The last log line that was taken. Lines can be equal, so it is found by its identity.</summary>
@@ -98,7 +99,7 @@ internal sealed class ScriptedNode(INode node)
     {
         await node.KillAsync(stop);
         (IsInUse, IsHalted, Serves, _hasAnswered, Exit, IsMember) = (false, false, false, false, null, true);
-        _hasLoggedHalt = false;
+        _loggedHalt = null;
     }
 
     /// <summary>Returns the Raft status of a group, counted from 0, or null if the node does not answer.</summary>
@@ -115,10 +116,14 @@ internal sealed class ScriptedNode(INode node)
         {
             // A starved node resets connections too, so only the log tells that it has closed its port for good.
             if (_hasAnswered && group == 0 && error.Status == GrpcStatus.Unavailable)
-                IsHalted |= _hasLoggedHalt || (await ReadNewLinesAsync(stop)).Any(HaltWatch.IsFatal);
+                IsHalted |= await FindLoggedHaltAsync(stop) is not null;
             return null;
         }
     }
+
+    /// <summary>Returns the first line in which the node has reported a halt since its start, or null.</summary>
+    public async Task<string?> FindLoggedHaltAsync(CancellationToken stop) =>
+        _loggedHalt ?? (await ReadNewLinesAsync(stop)).FirstOrDefault(HaltWatch.IsFatal);
 
     public async Task<bool> PingAsync(TimeSpan timeout, CancellationToken stop) =>
         Serves = Serves || await SendAsync([RespCommand.Of("PING")], timeout, stop) is not [];
@@ -137,7 +142,7 @@ internal sealed class ScriptedNode(INode node)
     public async Task<ImmutableArray<string>> TakeLogAsync(CancellationToken stop)
     {
         var lines = await ReadNewLinesAsync(stop);
-        _hasLoggedHalt |= IsInUse && lines.Any(HaltWatch.IsFatal);
+        _loggedHalt ??= IsInUse ? lines.FirstOrDefault(HaltWatch.IsFatal) : null;
 
         // Empty strings share one reference, so they cannot mark the position.
         _lastLine = lines.LastOrDefault(line => line is not "") ?? _lastLine;

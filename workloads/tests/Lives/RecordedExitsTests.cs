@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
 
@@ -76,6 +77,19 @@ internal sealed class RecordedExitsTests
         KnownIssueFile.ShippedIssues.Where(issue => LifeBugs.Find([issue], Life.Parse(life), violation) is not null)
             .Select(issue => issue.Id),
         Is.EqualTo(id is null ? [] : (string[])[id]));
+
+    [TestCase("keystore set rotation DEK: key_id=9: key_id already loaded with different key material", "U-38")]
+    [TestCase("write sidecar: the key table is empty", null)]
+    [TestCase(null, null)]
+    public void A_halted_node_that_had_to_be_killed_is_known_only_by_its_logged_reason(string? error, string? id)
+    {
+        var life = Life.Parse("three-voters, bootstrap, hold append rotate-raft send rotate-storage dek=8");
+        var line = error is null ? null : $"ERROR encryption FSM apply requested halt err=\"apply rotation: {error}\"";
+
+        var violation = $"{LifeViolations.PeerStops}: {LifeObserver.DescribeHalt(line)}";
+
+        Assert.That(LifeBugs.Find(KnownIssueFile.ShippedIssues, life, violation)?.Id, Is.EqualTo(id));
+    }
 
     private static bool Names((string Message, string Damage) guard, Life life, string exit) =>
         RecordedGuards.Matches(exit, guard.Message) && RecordedGuards.Matches(life.FormatForTriggers(), guard.Damage);
