@@ -39,7 +39,7 @@ internal static partial class PortableCommand
         if (!path.StartsWith('/'))
             return word;
         var relative = IsIn(checkout) ? $".{path[checkout.Length..]}"
-            : Path.Exists(path.TrimEnd('\'')) && !IsIn(Environment.GetEnvironmentVariable("RUNNER_TEMP"))
+            : File.Exists(path.TrimEnd('\'')) && !IsIn(Environment.GetEnvironmentVariable("RUNNER_TEMP"))
                 ? Path.GetRelativePath(checkout, path)
                 : $".{Tail().Match(path).Value}";
         return word[..^path.Length] + relative;

@@ -18,6 +18,17 @@ internal sealed class PortableCommandTests
         Is.EqualTo(ShellWords.Join(["elastickv-jepsen", option, expected])));
 
     [Test]
+    public void A_run_outside_the_checkout_is_named_from_its_store_on_although_it_exists()
+    {
+        using var folder = new TestFolder();
+        var run = Directory.CreateDirectory(folder.At("job", "store", "dense", "20270104T193903.346Z")).FullName;
+
+        Assert.That(
+            PortableCommand.Format(ShellWords.Join(["j", "known-issue", run]), folder.At("repo")),
+            Is.EqualTo("j known-issue ./store/dense/20270104T193903.346Z"));
+    }
+
+    [Test]
     public void A_binary_beside_the_checkout_is_still_found([Values("node", "my node")] string name)
     {
         using var folder = new TestFolder();
