@@ -33,7 +33,16 @@ internal static class LoopDevice
     public static async Task DetachAsync(string file)
     {
         foreach (var (device, _) in All.Where(device => device.File == file).ToList())
-            await SystemTool.RunAsync("losetup", "--detach", device);
+        {
+            try
+            {
+                await SystemTool.RunAsync("losetup", "--detach", device);
+            }
+            catch (IOException) when (!All.Contains((device, file)))
+            {
+                // The kernel detaches a device by itself, shortly after its last unmount.
+            }
+        }
     }
 
     /// <summary>Returns a loop device's backing file, or an empty string if it has none.</summary>
