@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -20,8 +21,9 @@ internal sealed class LiveFeatureTests
     {
         using var disks = TemporaryFolder.Create("lives");
         var features = new FeatureLives(new() { Expected = Feature.All });
-        var left = new ConcurrentQueue<GuardCase>(
-            features.Cases.Concat(GuardTable.Cases.Where(one => one.Life.Has("fill all"))));
+        var cases = features.Cases.Concat(GuardTable.Cases.Where(one => one.Life.Has("fill all")));
+        var left = new ConcurrentQueue<GuardCase>(cases.GroupBy(one => one.Family, StringComparer.Ordinal)
+            .SelectMany(family => family.Take(Thoroughness.Of(int.MaxValue, quick: 3))));
         var steps = new ConcurrentQueue<(Life Life, LifeOutcome Outcome)>();
 
         await Task.WhenAll(Enumerable.Range(1, 2 * Environment.ProcessorCount).Select(async lane =>
