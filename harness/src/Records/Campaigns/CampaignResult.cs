@@ -67,7 +67,8 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
         }
     }
 
-    public ImmutableArray<CampaignRun> Left => [.. Campaign.Runs.Where(run => !Final.Any(outcome => outcome.Run.Id == run.Id))];
+    public ImmutableArray<CampaignRun> Left =>
+        [.. Campaign.Runs.ExceptBy(Final.Select(outcome => outcome.Run.Id), run => run.Id, StringComparer.Ordinal)];
 
     /// <summary>
     /// The known issues that appear fixed, because their triggers occurred often enough without the bug appearing.
