@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
@@ -54,7 +54,7 @@ internal sealed record Probe(string Promise, string Name, string? Reason = null)
     internal InventoryLine? Reword(string refusal) =>
         Regex.Split(refusal, @"\S*[\d/=""]\S*|[:;()\p{C}]", RegexOptions.None, TimeSpan.FromMinutes(1))
             .Select(clause => clause.Trim()).MaxBy(clause => clause.Length) is { Length: < 200 } words
-            ? new InventoryLine(Formats.Inventories.Topic.Refusal, [words]) { Like = Reason }
+            ? new InventoryLine(Formats.Upstream.Topic.Refusal, [words]) { Like = Reason }
             : null;
 
     internal bool IsOwnReason(string refusal) => Inventory.Current.Rewords(Reason!, refusal) || Has(refusal, Reason!);

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Text;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;

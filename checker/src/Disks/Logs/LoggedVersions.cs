@@ -2,8 +2,8 @@ using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;

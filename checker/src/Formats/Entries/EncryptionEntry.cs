@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 

@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 

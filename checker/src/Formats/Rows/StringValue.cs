@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 

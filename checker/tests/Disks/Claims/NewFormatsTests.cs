@@ -1,6 +1,6 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Audits;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Change = System.Action<

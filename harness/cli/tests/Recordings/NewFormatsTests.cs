@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 
 namespace Elastickv.Jepsen.Cli.Tests.Recordings;

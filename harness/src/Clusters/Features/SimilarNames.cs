@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Schemas;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Features;

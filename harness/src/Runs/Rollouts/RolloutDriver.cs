@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;

@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Damage;

@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Explanations.Replay;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;

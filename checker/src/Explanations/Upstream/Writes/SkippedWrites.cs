@@ -1,7 +1,7 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;

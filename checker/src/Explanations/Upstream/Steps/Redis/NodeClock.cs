@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
-using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 

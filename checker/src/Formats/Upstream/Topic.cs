@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
 /// The subject of an inventory entry. Its lower-case name is the JSON field that lists the entry's names.

@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>The kinds of row in elastickv's store. Client data comes last, from <see cref="RedisString"/> on.</summary>
 internal enum RowFamily

@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>The formats whose versions the inventory lists.</summary>
 internal static class Versions

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
 
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>Reads and extends a project's file of additions to the built-in format inventory.</summary>
 internal static class InventoryFile

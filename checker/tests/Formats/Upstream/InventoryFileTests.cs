@@ -1,9 +1,9 @@
-using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 
-namespace Elastickv.Jepsen.Checker.Tests.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Tests.Formats.Upstream;
 
 internal sealed class InventoryFileTests
 {

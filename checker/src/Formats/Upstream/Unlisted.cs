@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>A format element found on disk that the format inventory does not list.</summary>
 /// <param name="What">A description, such as <c>the opcode 0e</c>.</param>

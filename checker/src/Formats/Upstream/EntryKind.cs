@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>The payload type that a Raft log entry's tag byte indicates.</summary>
 internal enum EntryKind

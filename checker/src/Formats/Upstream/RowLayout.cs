@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>Describes the rows that share one key prefix: their contents and key encoding.</summary>
 /// <param name="Line">The inventory entry that declares the prefix.</param>

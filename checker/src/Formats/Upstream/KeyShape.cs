@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>The encoding of the client's key within a row key, after the prefix.</summary>
 internal enum KeyShape

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
 /// The catalogue of on-disk formats and features that an elastickv build may have: built-in entries plus a project's

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
 
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>Parses an inventory: a JSON list of objects, with comments and trailing commas.</summary>
 internal static class InventoryReader

@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>Sums the sizes of rows or files matching one format inventory entry, per disk and Raft group.</summary>
 internal sealed class MetadataSize
