@@ -69,7 +69,7 @@ internal static class WorkloadCatalogue
     /// <exception cref="PlanException">There is no such workload, or one is named twice.</exception>
     public static IWorkload Create(Plan plan, TimeProvider time, ClientKind client = ClientKind.Strict) =>
         new Mix(
-            KindsToRun(plan.Settings.Workload),
+            KindsToRun(plan.Settings.Workload, needsRegisters: plan.Settings.AvoidsRequestsAcrossGroups),
             plan.Seed,
             node => RedisClients.Create(client, node.Redis, time),
             new ValueForm(plan.Settings.ValueSize, plan.Settings.ValueShape),
@@ -93,10 +93,12 @@ internal static class WorkloadCatalogue
     /// Looks up the named workloads, adding <c>registers</c> to a lone <c>key-parts</c>, which never reads and would
     /// leave the run inconclusive.
     /// </summary>
-    internal static ImmutableArray<WorkloadKind> KindsToRun(string names)
+    /// <param name="needsRegisters">Whether to add it to any mix, since no other reaches every group.</param>
+    internal static ImmutableArray<WorkloadKind> KindsToRun(string names, bool needsRegisters = false)
     {
         var kinds = Find(names);
-        return kinds is [var only] && only == KeyPartsWorkload.Kind ? [only, RegistersWorkload.Kind] : kinds;
+        needsRegisters |= kinds is [var only] && only == KeyPartsWorkload.Kind;
+        return needsRegisters && !kinds.Contains(RegistersWorkload.Kind) ? kinds.Add(RegistersWorkload.Kind) : kinds;
     }
 
     private static WorkloadKind FindOne(string name) =>

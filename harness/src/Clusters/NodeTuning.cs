@@ -38,6 +38,9 @@ internal sealed record NodeTuning
     /// <summary>How many Raft groups each node runs.</summary>
     public int Groups { get; init; } = 1;
 
+    /// <summary>Whether all other workloads stay in the default group; see <see cref="ShardLayout"/>.</summary>
+    internal bool SpreadsOnlyRegisters { get; init; }
+
     /// <summary>Whether the processes of a scripted test reach each other through proxies.</summary>
     internal bool NeedsLinks { get; init; }
 

@@ -37,6 +37,12 @@ internal sealed record Avoidance
     /// <summary>Whether the suite keeps moving the leaders of all Raft groups to one node.</summary>
     public bool LeadersApart { get; init; }
 
+    /// <summary>
+    /// Whether no request spans Raft groups. Registers then write to every group, and the other workloads stay in the
+    /// default one.
+    /// </summary>
+    public bool AcrossGroups { get; init; }
+
     /// <summary>Whether the bug may show all the same, because the plan meets its trigger on purpose.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -55,6 +55,7 @@ internal static class PlanCoverage
     internal static Avoidance? FindAvoidance(PlanSettings settings, Fault fault) => settings.Avoid.FirstOrDefault(avoidance =>
         avoidance.Faults.Any(rule => rule is { From: null, Until: null } && rule.Selects(fault))
         || (avoidance.LeadersApart && fault.ScattersLeaders)
+        || (avoidance.AcrossGroups && fault.InterruptsCommits)
         || (fault.OptionalCall is { } call && avoidance.Commands.Contains(call, StringComparer.OrdinalIgnoreCase)));
 
     internal static IEnumerable<AvoidedSubject> ListAvoided(PlanSettings settings) =>
@@ -79,6 +80,8 @@ internal static class PlanCoverage
             yield return new AvoidedSubject(rule.Fault, rule.DescribeWindow());
         if (avoidance.LeadersApart && settings.GroupCount > 1)
             yield return new AvoidedSubject("leaders-apart", "one node is kept as the leader of all Raft groups");
+        if (avoidance.AcrossGroups && settings.GroupCount > 1)
+            yield return new AvoidedSubject("across-groups", "no request spans Raft groups");
         if (avoidance.Forwarding)
             yield return new AvoidedSubject(Forwarding, "writes go straight to the leader");
         var workarounds = WorkaroundCatalogue.Create(avoidance);

@@ -127,6 +127,8 @@ internal sealed record PlanSettings
     /// <summary>The exclusions and workarounds for known issues.</summary>
     public ImmutableArray<Avoidance> Avoid { get; init; } = [];
 
+    internal bool AvoidsRequestsAcrossGroups => GroupCount > 1 && Avoid.Any(avoidance => avoidance.AcrossGroups);
+
     internal bool UsesWorkarounds => Avoid.Any(avoidance => !avoidance.Workarounds.IsEmpty);
 
     /// <summary>Instances of the required workarounds, used to query their plan constraints.</summary>
@@ -145,6 +147,7 @@ internal sealed record PlanSettings
         ElectionTimeout = ElectionTimeout,
         Unencrypted = Unencrypted,
         Groups = GroupCount,
+        SpreadsOnlyRegisters = AvoidsRequestsAcrossGroups,
         KekService = KekService,
         KekSeed = KekSeed,
         AdminBinary = AdminBinary,

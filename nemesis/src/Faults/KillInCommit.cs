@@ -19,7 +19,8 @@ internal sealed record KillInCommit : NodeFault
         Group = FaultGroup.Process,
         Summary = "With several Raft groups, kills the leader between the phases of a transaction. It must commit in "
             + "all groups or in none.",
-        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Stops,
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Sporadic | FaultTraits.Stops
+            | FaultTraits.InterruptsCommits,
         Proof = new("cross-shard-torn"),
     };
 

@@ -31,7 +31,7 @@ internal sealed record LoseReplies : LinkFault
             + "the coordinator. A transaction must commit in all groups or in none.",
         Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
             | FaultTraits.Disables | FaultTraits.CutsSomeLinks | FaultTraits.TransfersLeadership
-            | FaultTraits.ScattersLeaders,
+            | FaultTraits.ScattersLeaders | FaultTraits.InterruptsCommits,
         Proof = new("unknown-commit-aborted"),
     };
 

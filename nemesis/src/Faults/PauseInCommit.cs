@@ -21,7 +21,7 @@ internal sealed record PauseInCommit : NodeFault
         Summary = "With several Raft groups, pauses the leader between the phases of a transaction until others have "
             + "taken over. It must commit in all groups or in none.",
         Traits = FaultTraits.SwarmOnly | FaultTraits.DrawnLast | FaultTraits.RunsAlone | FaultTraits.Sporadic
-            | FaultTraits.Pauses,
+            | FaultTraits.Pauses | FaultTraits.InterruptsCommits,
         Proof = FaultProof.None,
     };
 

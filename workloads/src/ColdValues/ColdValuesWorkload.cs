@@ -52,7 +52,7 @@ internal sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
     public override ImmutableArray<Invocation> ReadEverything() => [.. Enumerable.Range(0, _newest + 1).Select(Read)];
 
     public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
-        RegistersWorkload.SendAsync(session, invocation, cancellationToken);
+        RegistersWorkload.SendAsync(session, invocation, "SET", cancellationToken);
 
     private Invocation Read(int key) => new(FunctionName.Read, tools.Keys.Name(key), OperationValue.Nil);
 }

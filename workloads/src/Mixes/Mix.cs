@@ -66,6 +66,7 @@ internal sealed class Mix : IWorkload
             {
                 ShortLengths = form?.ShortLengths ?? [],
                 KeepsKeys = keepsKeys,
+                AvoidsRequestsAcrossGroups = settings?.AvoidsRequestsAcrossGroups == true,
                 Keys = new KeySpace(kind.Letter) { Endings = kind.NeedsPlainKeys ? [] : endings },
             }))),
         ];

@@ -14,6 +14,9 @@ internal sealed class WorkloadTools(WorkloadKind kind, SeededRandom random, Cana
     /// <summary>Whether to reuse a fixed set of keys, so that a correct node's resource use stays constant.</summary>
     internal bool KeepsKeys { get; init; }
 
+    /// <inheritdoc cref="Harness.Plans.Avoidance.AcrossGroups"/>
+    internal bool AvoidsRequestsAcrossGroups { get; init; }
+
     public KeySpace Keys { get; internal init; } = new(kind.Letter);
 
     /// <summary>The lengths of the short non-canary values that <c>ShortValue</c> generates; empty for none.</summary>

@@ -17,14 +17,19 @@ internal sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
         Weight = 3,
     };
 
+    /// <summary>Ten years, so that no register expires, whatever a fault does to the clocks.</summary>
+    private const string LifeSeconds = "315360000";
+
     private readonly HotKeys _keys =
         tools.KeepsKeys ? new(tools.Random.Fork()) { MaxUses = int.MaxValue } : new(tools.Random.Fork());
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new LinearizabilityChecker(), new DurabilityChecker()];
 
-    public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("GET")];
+    public override ImmutableArray<Witness> Witnesses { get; } =
+        [Witness.Succeeded(ChooseWrite(tools)), Witness.Succeeded("GET")];
 
-    public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "GET" : "SET"];
+    public override ImmutableArray<string> CommandsOf(Invocation invocation) =>
+        [OnlyReads(invocation) ? "GET" : ChooseWrite(tools)];
 
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Write(slot, _keys.Next()) : Read(_keys.NextToRead());
 
@@ -39,15 +44,29 @@ internal sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
     public override ImmutableArray<Invocation> ReadEverything() => [.. Enumerable.Range(0, _keys.Count).Select(Read)];
 
     public override Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) =>
-        SendAsync(session, invocation, cancellationToken);
+        SendAsync(session, invocation, ChooseWrite(tools), cancellationToken);
 
-    internal static Task<Completion> SendAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken) => invocation.Function switch
+    /// <param name="write">The command that writes: SET or SETEX.</param>
+    internal static Task<Completion> SendAsync(
+        RedisSession session, Invocation invocation, string write, CancellationToken cancellationToken)
     {
-        FunctionName.Read => session.SendAsync(invocation, RedisAccess.Read, RespCommand.Of("GET", invocation.Key!), Replies.Text, cancellationToken),
-        FunctionName.Write => session.SendAsync(
-            invocation, RedisAccess.Write, RespCommand.Of("SET", invocation.Key!, invocation.Value.Text!), reply => reply.IsOk ? invocation.Value : null, cancellationToken),
-        _ => throw Unknown(invocation),
-    };
+        var (key, value) = (invocation.Key!, invocation.Value);
+        return invocation.Function switch
+        {
+            FunctionName.Read => session.SendAsync(
+                invocation, RedisAccess.Read, RespCommand.Of("GET", key), Replies.Text, cancellationToken),
+            FunctionName.Write => session.SendAsync(
+                invocation,
+                RedisAccess.Write,
+                RespCommand.Of(write == "SET" ? [write, key, value.Text!] : [write, key, LifeSeconds, value.Text!]),
+                reply => reply.IsOk ? value : null,
+                cancellationToken),
+            _ => throw Unknown(invocation),
+        };
+    }
+
+    /// <summary>Chooses the command that writes. In elastickv, SET also reads the default group.</summary>
+    private static string ChooseWrite(WorkloadTools tools) => tools.AvoidsRequestsAcrossGroups ? "SETEX" : "SET";
 
     private Invocation Read(int key) => new(FunctionName.Read, tools.Keys.Name(key), OperationValue.Nil);
 

@@ -58,6 +58,8 @@ internal abstract partial record Fault
 
     public bool ScattersLeaders => Has(FaultTraits.ScattersLeaders);
 
+    public bool InterruptsCommits => Has(FaultTraits.InterruptsCommits);
+
     public bool MayTakeStep => Has(FaultTraits.MayTakeStep);
 
     public bool IsEssential => Has(FaultTraits.Essential);

@@ -99,4 +99,7 @@ internal enum FaultTraits
 
     /// <summary>The fault changes a node's build. The catalogue has first the upgrade, then the rollback.</summary>
     UpgradesNode = 1 << 28,
+
+    /// <summary>The fault needs a transaction that spans Raft groups, to strike between its phases.</summary>
+    InterruptsCommits = 1 << 30,
 }

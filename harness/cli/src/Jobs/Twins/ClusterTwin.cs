@@ -128,7 +128,10 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
                 Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
             NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
         };
-        _cluster = await PlainCluster.StartAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
+
+        // A request file chooses its keys by the groups that they are in, whatever runs avoid.
+        var tuning = own.Tuning with { SpreadsOnlyRegisters = false };
+        _cluster = await PlainCluster.StartAsync(subject, Route.Nodes, tuning, own.Defect, folder, stop);
         _isWatched = true;
         var steering = await SteerAsync(_cluster, stop);
 
