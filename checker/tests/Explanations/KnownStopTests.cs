@@ -115,7 +115,7 @@ internal sealed class KnownStopTests
     [TestCase(9999UL, 11, "new")]
     public void The_sidecar_that_a_repair_replaced_is_evidence_too(ulong snapshot, int start, string labels)
     {
-        var kept = new SidecarKept(Encoding.UTF8.GetString(Upstream.Sidecar), snapshot);
+        var kept = new SidecarKept(Encoding.UTF8.GetString(RealNode.Sidecar), snapshot);
         var sketch = Refused().Event(12, RunEventKind.Note, SidecarKept.Note, "n1", kept).Start(start, "n1");
 
         Assert.That(sketch.Explain(Stop with { Proof = StopProof.SidecarBehindSnapshot }).Labels(), Is.EqualTo(labels));

@@ -10,7 +10,7 @@ internal static class Captured
     /// <summary>One of <c>phase0</c>, <c>phase1</c>, <c>phase2</c>, <c>rotated</c>.</summary>
     public static DiskImage Image(string capture)
     {
-        using var tar = new MemoryStream(Upstream.Read($"captures/{capture}.tar.gz"));
+        using var tar = new MemoryStream(RealNode.Read($"captures/{capture}.tar.gz"));
         using var archive = TarImage.Read(tar);
         var disk = new Disk("n1", capture);
         foreach (var file in archive.Image("n1", capture, "n1").Files)

@@ -44,7 +44,7 @@ internal sealed class LeakCheckerTests
     [Test]
     public void The_real_node_shows_no_leak([Values("n1", "n3")] string node)
     {
-        var rows = Encoding.ASCII.GetString(Upstream.Read("resources/soak.tsv")).Split('\n')
+        var rows = Encoding.ASCII.GetString(RealNode.Read("resources/soak.tsv")).Split('\n')
             .Select(line => line.Split('\t')).Where(row => row[0] == node)
             .Select(row => Array.ConvertAll(row[2..], cell => long.Parse(cell, CultureInfo.InvariantCulture))).ToList();
         var windows =

@@ -28,9 +28,9 @@ internal sealed class AccountCheckerTests
     public void A_table_and_a_database_are_explained_to_their_last_byte()
     {
         var disk = new Disk("n1")
-            .With("data/n1/fsm.db/000033.sst", Upstream.Read("upstream/tables.sst.gz"))
-            .With("data/n1/fsm.db/rows.sqlite", Upstream.Read("sqlite/keyed.db.gz"))
-            .With("data/n1/fsm.db/rows.sqlite-wal", Upstream.Read("sqlite/keyed.db-wal.gz"));
+            .With("data/n1/fsm.db/000033.sst", RealNode.Read("upstream/tables.sst.gz"))
+            .With("data/n1/fsm.db/rows.sqlite", RealNode.Read("sqlite/keyed.db.gz"))
+            .With("data/n1/fsm.db/rows.sqlite-wal", RealNode.Read("sqlite/keyed.db-wal.gz"));
 
         Assert.That(Check(disk.Image).Looked.GetValueOrDefault("unexplained"), Is.Zero);
     }
@@ -38,9 +38,9 @@ internal sealed class AccountCheckerTests
     [Test]
     public void A_frame_that_a_kill_cut_short_is_explained_by_its_salts([Values(24, 100)] int length, [Values] bool isOwn)
     {
-        var log = Upstream.Read("sqlite/keyed.db-wal.gz");
+        var log = RealNode.Read("sqlite/keyed.db-wal.gz");
         var disk = new Disk("n1")
-            .With("data/n1/fsm.db/rows.sqlite", Upstream.Read("sqlite/keyed.db.gz"))
+            .With("data/n1/fsm.db/rows.sqlite", RealNode.Read("sqlite/keyed.db.gz"))
             .With("data/n1/fsm.db/rows.sqlite-wal", [.. log, .. log.AsSpan(isOwn ? 32 : 33, length)]);
 
         Assert.That(Check(disk.Image).Looked.GetValueOrDefault("unexplained"), isOwn ? Is.Zero : Is.Positive);
@@ -157,7 +157,7 @@ internal sealed class AccountCheckerTests
 
     private static byte[] Changed() => [.. "qT5vZ1mW8sRk3LxYb7NcqT5vZ1mW8sRk3LxYb7Nc"u8.ToArray().Select((value, i) => (byte)(value ^ (0xA5 + (37 * i))))];
 
-    private static CheckResult Check(DiskImage image) => new AccountChecker().Check(TestRun.Of([image], [], kek: Upstream.Kek), CancellationToken.None);
+    private static CheckResult Check(DiskImage image) => new AccountChecker().Check(TestRun.Of([image], [], kek: RealNode.Kek), CancellationToken.None);
 
     private byte[] Bytes(int count)
     {

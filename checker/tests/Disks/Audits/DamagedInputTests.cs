@@ -61,7 +61,7 @@ internal sealed class DamagedInputTests
     [Test]
     public void Archives()
     {
-        var archive = Upstream.Read("tar/gnu.tar.gz").AsSpan(0, 8192).ToArray();
+        var archive = RealNode.Read("tar/gnu.tar.gz").AsSpan(0, 8192).ToArray();
         var mutator = new Mutator(new Random(Seed));
         var buffer = new byte[1 << 16];
         for (var round = 0; round < Times; round++)
@@ -106,7 +106,7 @@ internal sealed class DamagedInputTests
 
     /// <summary>It has no checksums: what is changed cannot be known, only that reading ends well.</summary>
     [Test]
-    public void Databases() => Damage(Upstream.Read("sqlite/small.db.gz"), Times, "data/n2/fsm.db/store", ReadRows, hasChecksums: false);
+    public void Databases() => Damage(RealNode.Read("sqlite/small.db.gz"), Times, "data/n2/fsm.db/store", ReadRows, hasChecksums: false);
 
     [Test]
     public void Sidecars()

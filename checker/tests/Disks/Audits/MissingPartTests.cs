@@ -38,7 +38,7 @@ internal sealed class MissingPartTests
     [TestCase("OPTIONS-000003")]
     public void A_damaged_small_file_is_reported(string name)
     {
-        var disk = new SpoiledDisk(Captured.WholeFolder(), Upstream.Kek);
+        var disk = new SpoiledDisk(Captured.WholeFolder(), RealNode.Kek);
         var path = disk.Paths.Single(path => path.EndsWith("/" + name, StringComparison.Ordinal));
         var message = $"{path} of n1 cannot be read, so its contents";
 
@@ -108,7 +108,7 @@ internal sealed class MissingPartTests
 
     private static List<string> Missing(DiskImage image)
     {
-        var results = DiskAudit.Run(TestRun.Of([image], Upstream.ReadCanaries("captures/canaries.jsonl.gz"), Phases, Upstream.Kek), CancellationToken.None);
+        var results = DiskAudit.Run(TestRun.Of([image], RealNode.ReadCanaries("captures/canaries.jsonl.gz"), Phases, RealNode.Kek), CancellationToken.None);
         Assert.That(results.Max(result => result.Verdict), Is.EqualTo(Verdict.Unknown));
         return [.. results.SelectMany(result => result.Findings).Where(finding => finding.Kind == "part-missing").Select(finding => finding.Message)];
     }

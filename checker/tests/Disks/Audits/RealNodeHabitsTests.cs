@@ -149,8 +149,8 @@ internal sealed class RealNodeHabitsTests
     [TestCase(8, true)]
     public void A_raft_rotation_without_effect_is_a_violation_without_any_list_of_values(int entries, bool isFound)
     {
-        var disk = new SpoiledDisk(Captured.Image("raft-rotation"), Upstream.Kek);
-        using var ring = new DiskKeys(TestRun.Of([disk.Image], [], kek: Upstream.Kek));
+        var disk = new SpoiledDisk(Captured.Image("raft-rotation"), RealNode.Kek);
+        using var ring = new DiskKeys(TestRun.Of([disk.Image], [], kek: RealNode.Kek));
         disk.Entries(entry =>
         {
             if (entry.Index <= 477 || entry.Index > 477 + (ulong)entries || !OpenedEntries.TryPlain(entry, ring, out var plain))
@@ -161,7 +161,7 @@ internal sealed class RealNodeHabitsTests
                 Sealer.RaftEnvelope(disk.Keys[2], 2, new Envelope(payload.Body).NonceBytes.ToArray(), plain));
         });
 
-        var result = new EnvelopeChecker().Check(TestRun.Of([disk.Image], [], [], Upstream.Kek), CancellationToken.None);
+        var result = new EnvelopeChecker().Check(TestRun.Of([disk.Image], [], [], RealNode.Kek), CancellationToken.None);
 
         Assert.That(result.Verdict, Is.EqualTo(isFound ? Verdict.Invalid : Verdict.Valid));
         Assert.That(result.Findings.Select(found => found.Kind), Has.All.EqualTo("rotation-without-effect"));

@@ -78,7 +78,7 @@ internal sealed class SpoiledDiskTests
 
     private static SpoiledDisk Disk()
     {
-        var disk = new SpoiledDisk(Captured.Image("rotated"), Upstream.Kek);
+        var disk = new SpoiledDisk(Captured.Image("rotated"), RealNode.Kek);
         disk.Write("data/n1/raft-engine", "etcd\n"u8.ToArray());
         return disk;
     }
@@ -88,6 +88,6 @@ internal sealed class SpoiledDiskTests
     private static List<(string Kind, string Message)> Findings(SpoiledDisk disk)
     {
         string[] phases = [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
-        return [.. DiskAudit.Run(TestRun.Of([disk.Image], [], phases, Upstream.Kek), CancellationToken.None).SelectMany(result => result.Findings).Select(finding => (finding.Kind, finding.Message))];
+        return [.. DiskAudit.Run(TestRun.Of([disk.Image], [], phases, RealNode.Kek), CancellationToken.None).SelectMany(result => result.Findings).Select(finding => (finding.Kind, finding.Message))];
     }
 }

@@ -22,7 +22,7 @@ internal sealed class UpstreamCapturesTests
     private static readonly ImmutableArray<string> Order =
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
 
-    private static readonly Canary[] Canaries = Upstream.ReadCanaries("captures/canaries.jsonl.gz");
+    private static readonly Canary[] Canaries = RealNode.ReadCanaries("captures/canaries.jsonl.gz");
 
     // capture, phase, stands in: the Raft log, the store, the snapshots
     [TestCase("phase0", Phase.Phase0, true, true, false)]
@@ -111,5 +111,5 @@ internal sealed class UpstreamCapturesTests
     }
 
     private static RunRecord Run(IEnumerable<string> captures, IEnumerable<string> phases) =>
-        TestRun.Of(captures.Select(Captured.Image), Canaries, phases, Upstream.Kek);
+        TestRun.Of(captures.Select(Captured.Image), Canaries, phases, RealNode.Kek);
 }

@@ -16,29 +16,29 @@ internal sealed class CanaryScanCheckerTests
     [Test]
     public void Every_canary_of_the_upstream_log_is_found()
     {
-        var result = Check([new Disk("n1").With(Wal, Upstream.WalBeginning)], Upstream.WalBeginningCanaries);
+        var result = Check([new Disk("n1").With(Wal, RealNode.WalBeginning)], RealNode.WalBeginningCanaries);
 
         Assert.Multiple(() =>
         {
             Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
-            Assert.That(result.Looked["phase0 in the Raft log"], Is.EqualTo(Upstream.WalBeginningCanaries.Length));
-            Assert.That(result.Looked["bytes"], Is.EqualTo(Upstream.WalBeginning.Length));
+            Assert.That(result.Looked["phase0 in the Raft log"], Is.EqualTo(RealNode.WalBeginningCanaries.Length));
+            Assert.That(result.Looked["bytes"], Is.EqualTo(RealNode.WalBeginning.Length));
         });
     }
 
     [Test]
     public void The_same_log_is_a_leak_when_its_values_were_written_after_the_raft_cutover()
     {
-        var late = Upstream.WalBeginningCanaries.Select((canary, index) => index == 0 ? canary : canary with { Phase = Phase.Phase2 }).ToArray();
+        var late = RealNode.WalBeginningCanaries.Select((canary, index) => index == 0 ? canary : canary with { Phase = Phase.Phase2 }).ToArray();
 
-        var result = Check([new Disk("n1").With(Wal, Upstream.WalBeginning)], late);
+        var result = Check([new Disk("n1").With(Wal, RealNode.WalBeginning)], late);
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Invalid));
         Assert.That(result.Findings.Select(finding => finding.Key), Is.EquivalentTo(late.Skip(1).Select(canary => canary.Key)));
         foreach (var finding in result.Findings)
         {
             var value = late.Single(canary => canary.Key == finding.Key).Value;
-            Assert.That(Upstream.WalBeginning.AsSpan((int)finding.Offset!.Value, value.Length).SequenceEqual(value.Span), Is.True);
+            Assert.That(RealNode.WalBeginning.AsSpan((int)finding.Offset!.Value, value.Length).SequenceEqual(value.Span), Is.True);
         }
     }
 
@@ -95,11 +95,11 @@ internal sealed class CanaryScanCheckerTests
     public void A_cleartext_KEK_or_data_key_is_a_leak()
     {
         var control = NewCanary(Phase.Phase0);
-        var sidecar = new Disk("n1").With("encryption/keys.json", Upstream.Sidecar).With(Wal, Concat(control));
+        var sidecar = new Disk("n1").With("encryption/keys.json", RealNode.Sidecar).With(Wal, Concat(control));
         var key = UnwrapFirst();
 
-        var clean = Check([sidecar], [control], Upstream.Kek);
-        var leaky = Check([sidecar.With("data/n1/core", [1, 2, 3, .. Upstream.Kek, .. key])], [control], Upstream.Kek);
+        var clean = Check([sidecar], [control], RealNode.Kek);
+        var leaky = Check([sidecar.With("data/n1/core", [1, 2, 3, .. RealNode.Kek, .. key])], [control], RealNode.Kek);
 
         Assert.Multiple(() =>
         {
@@ -150,9 +150,9 @@ internal sealed class CanaryScanCheckerTests
 
     private static byte[] UnwrapFirst()
     {
-        using var json = System.Text.Json.JsonDocument.Parse(Upstream.Sidecar);
+        using var json = System.Text.Json.JsonDocument.Parse(RealNode.Sidecar);
         var wrapped = json.RootElement.GetProperty("keys").GetProperty("1").GetProperty("wrapped").GetBytesFromBase64();
-        return Elastickv.Jepsen.Checker.Formats.Envelopes.KeyWrap.Unwrap(Upstream.Kek, wrapped)!;
+        return Elastickv.Jepsen.Checker.Formats.Envelopes.KeyWrap.Unwrap(RealNode.Kek, wrapped)!;
     }
 
     private static CheckResult Check(Disk[] disks, Canary[] canaries, byte[]? kek = null) =>

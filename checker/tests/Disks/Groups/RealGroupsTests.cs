@@ -43,7 +43,7 @@ internal sealed class RealGroupsTests
 
     private static RunRecord Read()
     {
-        using var tar = new MemoryStream(Upstream.Read("groups.tar.gz"));
+        using var tar = new MemoryStream(RealNode.Read("groups.tar.gz"));
         using var archive = TarImage.Read(tar);
         var files = archive.Image("", CaptureLabel.Final, "").Files.ToDictionary(file => file.Path);
         using var canaries = files["canaries.jsonl"].Open();

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Lives;
 [TestFixture]
 internal sealed class LifeAuditTests
 {
-    private static readonly LifeAudit Empty = new([Upstream.Kek]);
+    private static readonly LifeAudit Empty = new([RealNode.Kek]);
 
     [Test]
     public void A_real_disk_is_decoded()
@@ -46,7 +46,7 @@ internal sealed class LifeAuditTests
     [TestCase(Phase.Phase2, new[] { LifeViolations.ClearLog })]
     public void Cleartext_is_forbidden_only_after_its_cutover(string phase, string[] expected)
     {
-        var written = Upstream.WalBeginningCanaries[0];
+        var written = RealNode.WalBeginningCanaries[0];
 
         var (audit, disk) =
             Empty.Reach(phase).Acknowledge(written.Key, written.Value.ToArray()).Add([Captured.Image("phase0")]);
@@ -59,7 +59,7 @@ internal sealed class LifeAuditTests
     public void A_key_in_the_output_is_found([Values] bool isKek)
     {
         var (audit, disk) = Empty.Add([Captured.Image("phase1")]);
-        var key = isKek ? Upstream.Kek : KeyWrap.Unwrap(Upstream.Kek, disk.Sidecar!.Keys[1].Wrapped.Span)!;
+        var key = isKek ? RealNode.Kek : KeyWrap.Unwrap(RealNode.Kek, disk.Sidecar!.Keys[1].Wrapped.Span)!;
 
         Assert.That(
             audit.Check(disk, $"bad key {Convert.ToHexStringLower(key)}"), Is.EqualTo([LifeViolations.KeyOnDisk]));
@@ -87,7 +87,7 @@ internal sealed class LifeAuditTests
         var row = DiskEdits.FindRows(image, StringValue.EncodeKey([])).Last();
         var (envelope, value) = (new Envelope(row.Body), row.Value.ToArray());
         using var cipher = new System.Security.Cryptography.AesGcm(
-            KeyWrap.Unwrap(Upstream.Kek, first.Sidecar!.Keys[envelope.KeyId].Wrapped.Span)!, Envelope.TagSize);
+            KeyWrap.Unwrap(RealNode.Kek, first.Sidecar!.Keys[envelope.KeyId].Wrapped.Span)!, Envelope.TagSize);
         cipher.Encrypt(
             envelope.NonceBytes,
             new byte[envelope.Ciphertext.Length],

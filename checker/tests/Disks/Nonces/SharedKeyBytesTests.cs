@@ -40,7 +40,7 @@ internal sealed class SharedKeyBytesTests
     public void A_life_finds_a_nonce_that_is_reused_under_another_id(bool isRaftKey, string[] expected)
     {
         var image = Captured.Image("phase2");
-        var (before, first) = new LifeAudit([Upstream.Kek]).Add([image]);
+        var (before, first) = new LifeAudit([RealNode.Kek]).Add([image]);
         var id = isRaftKey ? first.Sidecar!.ActiveRaft : first.Sidecar!.ActiveStorage;
         var used = first.Nonces.First(one => one.Purpose == KeyPurpose.Raft == isRaftKey).Nonce;
 

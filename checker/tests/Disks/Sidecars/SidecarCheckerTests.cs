@@ -11,7 +11,7 @@ internal sealed class SidecarCheckerTests
     private const string Path = "encryption/keys.json";
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    private static readonly string Text = Encoding.UTF8.GetString(Upstream.Sidecar);
+    private static readonly string Text = Encoding.UTF8.GetString(RealNode.Sidecar);
 
     [Test]
     public void Sidecars_of_an_upstream_cluster_are_valid()
@@ -130,9 +130,9 @@ internal sealed class SidecarCheckerTests
     [Test]
     public void A_sidecar_that_others_can_read_is_found()
     {
-        var disk = new Disk("n1").With(Path, Upstream.Sidecar, Private | UnixFileMode.GroupRead);
+        var disk = new Disk("n1").With(Path, RealNode.Sidecar, Private | UnixFileMode.GroupRead);
 
-        var result = new SidecarChecker().Check(TestRun.Of([disk.Image], [], kek: Upstream.Kek), CancellationToken.None);
+        var result = new SidecarChecker().Check(TestRun.Of([disk.Image], [], kek: RealNode.Kek), CancellationToken.None);
 
         Assert.That(result.Findings.Single().Message, Does.Contain("640"));
     }
@@ -140,7 +140,7 @@ internal sealed class SidecarCheckerTests
     [Test]
     public void Without_the_KEK_the_verdict_is_unknown()
     {
-        var disk = new Disk("n1").With(Path, Upstream.Sidecar, Private);
+        var disk = new Disk("n1").With(Path, RealNode.Sidecar, Private);
 
         Assert.That(new SidecarChecker().Check(TestRun.Of([disk.Image], []), CancellationToken.None).Verdict, Is.EqualTo(Verdict.Unknown));
     }
@@ -149,9 +149,9 @@ internal sealed class SidecarCheckerTests
     public void Earlier_captures_may_lag_behind()
     {
         var before = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace("477", "396").Replace("\"raft\": 4", "\"raft\": 2")), Private);
-        var after = new Disk("n1").With(Path, Upstream.Sidecar, Private);
+        var after = new Disk("n1").With(Path, RealNode.Sidecar, Private);
 
-        Assert.That(new SidecarChecker().Check(TestRun.Of([before.Image, after.Image], [], kek: Upstream.Kek), CancellationToken.None).Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(new SidecarChecker().Check(TestRun.Of([before.Image, after.Image], [], kek: RealNode.Kek), CancellationToken.None).Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [TestCase("\"raft_applied_index\": 477", "\"raft_applied_index\": 478")]
@@ -162,9 +162,9 @@ internal sealed class SidecarCheckerTests
     public void A_sidecar_that_lost_something_since_an_earlier_capture_is_found(string now, string before)
     {
         var earlier = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace(now, before)), Private);
-        var last = new Disk("n1").With(Path, Upstream.Sidecar, Private);
+        var last = new Disk("n1").With(Path, RealNode.Sidecar, Private);
 
-        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: Upstream.Kek), CancellationToken.None);
+        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek), CancellationToken.None);
 
         Assert.That(result.Findings, Has.All.Property("Kind").EqualTo("sidecar-fell"));
         Assert.That(result.Findings, Is.Not.Empty);
@@ -175,10 +175,10 @@ internal sealed class SidecarCheckerTests
     public void A_rebuilt_sidecar_may_lose_only_its_epochs(string now, string before, Verdict verdict)
     {
         var earlier = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace(now, before)), Private);
-        var last = new Disk("n1").With(Path, Upstream.Sidecar, Private);
+        var last = new Disk("n1").With(Path, RealNode.Sidecar, Private);
         RunEvent[] events = [new(1, RunEventKind.Tampered, StartReason.WipedSidecar, ["n1"], null), new(2, RunEventKind.Healed, "healed", [], null)];
 
-        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: Upstream.Kek) with { Timeline = [.. events] }, CancellationToken.None);
+        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek) with { Timeline = [.. events] }, CancellationToken.None);
 
         Assert.That(result.Verdict, Is.EqualTo(verdict));
     }
@@ -189,10 +189,10 @@ internal sealed class SidecarCheckerTests
     public void A_key_may_disappear_after_a_retirement_step(string step, string outcome, Verdict verdict)
     {
         var earlier = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace("\"2\": {", "\"7\": {")), Private);
-        var last = new Disk("n1").With(Path, Upstream.Sidecar, Private);
+        var last = new Disk("n1").With(Path, RealNode.Sidecar, Private);
         RunEvent[] events = [new(1, RunEventKind.RolloutBegin, step, [], null), new(1, RunEventKind.RolloutEnd, step, [], $"{outcome}: ."), new(2, RunEventKind.Healed, "healed", [], null)];
 
-        Assert.That(new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: Upstream.Kek) with { Timeline = [.. events] }, CancellationToken.None).Verdict, Is.EqualTo(verdict));
+        Assert.That(new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek) with { Timeline = [.. events] }, CancellationToken.None).Verdict, Is.EqualTo(verdict));
     }
 
     /// <summary>Seed 1 of resync-forgets-keys: the node ended by itself before its sidecar could be captured.</summary>
@@ -225,6 +225,6 @@ internal sealed class SidecarCheckerTests
             var disk = new Disk($"n{index + 1}");
             return text is null ? disk : disk.With(Path, Encoding.UTF8.GetBytes(text), Private);
         });
-        return TestRun.Of(disks.Select(disk => disk.Image), [], kek: Upstream.Kek);
+        return TestRun.Of(disks.Select(disk => disk.Image), [], kek: RealNode.Kek);
     }
 }

@@ -36,7 +36,7 @@ internal sealed partial class LoggedRun
     /// <summary>The entries, rows and operations of a few keys in a run of elastickv d9a031d.</summary>
     public static LoggedRun Read(string name)
     {
-        var groups = JsonSerializer.Deserialize<List<Group>>(Upstream.Read($"replays/{name}.json.gz"))!;
+        var groups = JsonSerializer.Deserialize<List<Group>>(RealNode.Read($"replays/{name}.json.gz"))!;
         var run = new LoggedRun { Groups = groups };
         run.History.AddRange(ReadHistory(name));
         return run;
@@ -44,7 +44,7 @@ internal sealed partial class LoggedRun
 
     public static List<Operation> ReadHistory(string name)
     {
-        using var lines = new MemoryStream(Upstream.Read($"replays/{name}.jsonl.gz"));
+        using var lines = new MemoryStream(RealNode.Read($"replays/{name}.jsonl.gz"));
         return [.. new HistoryReader(lines, name).ReadAll()];
     }
 

@@ -106,7 +106,7 @@ internal sealed class SkippedEntriesTests
 
     private static RunRecord Read()
     {
-        using var tar = new MemoryStream(Upstream.Read("captures/copies.tar.xz"));
+        using var tar = new MemoryStream(RealNode.Read("captures/copies.tar.xz"));
         using var archive = TarImage.Read(tar);
         return new RunRecord { History = new History([]), Nodes = ["n1", "n2"], Disks = [Copy("n1"), Copy("n2")] };
 

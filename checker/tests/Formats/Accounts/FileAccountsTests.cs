@@ -16,7 +16,7 @@ internal sealed class FileAccountsTests
     [TestCase("\"created\":\"2026-01-02T03:04:05Z\"", true)]
     public void A_field_that_no_sidecar_has_is_not_accounted_for(string field, bool isKnown)
     {
-        var file = FileOf([.. Utf8("{" + field + ","), .. Upstream.Sidecar[1..]], "keys.json.tmp");
+        var file = FileOf([.. Utf8("{" + field + ","), .. RealNode.Sidecar[1..]], "keys.json.tmp");
 
         Assert.That(Listed(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(file.Length)), Is.EqualTo(isKnown ? "" : $"(1, {1 + field.Length})"));
     }
@@ -107,9 +107,9 @@ internal sealed class FileAccountsTests
     [Test]
     public void A_sidecar_may_have_shrunk_since_it_was_seen()
     {
-        var file = FileOf(Upstream.Sidecar, "keys.json") with { Length = 10_000 };
+        var file = FileOf(RealNode.Sidecar, "keys.json") with { Length = 10_000 };
 
-        Assert.That(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(Upstream.Sidecar.Length), Is.Empty);
+        Assert.That(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(RealNode.Sidecar.Length), Is.Empty);
     }
 
     [Test]
@@ -121,7 +121,7 @@ internal sealed class FileAccountsTests
     [Test]
     public void A_field_whose_name_or_time_is_no_text_is_not_accounted_for([Values("\"?\":1", "\"\\ud800\":1", "\"created\":\"2026-01-02\\ud800\"")] string field)
     {
-        var file = FileOf([.. Encoding.Latin1.GetBytes("{" + field.Replace('?', 'ÿ') + ","), .. Upstream.Sidecar[1..]], "keys.json");
+        var file = FileOf([.. Encoding.Latin1.GetBytes("{" + field.Replace('?', 'ÿ') + ","), .. RealNode.Sidecar[1..]], "keys.json");
 
         Assert.That(Listed(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(file.Length)), Is.EqualTo($"(1, {1 + field.Length})"));
     }
@@ -129,7 +129,7 @@ internal sealed class FileAccountsTests
     [Test]
     public void A_sidecar_may_begin_with_a_byte_order_mark()
     {
-        var file = FileOf([.. Utf8("\uFEFF{\"a\":1,"), .. Upstream.Sidecar[1..]], "keys.json");
+        var file = FileOf([.. Utf8("\uFEFF{\"a\":1,"), .. RealNode.Sidecar[1..]], "keys.json");
 
         Assert.That(Listed(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(file.Length)), Is.EqualTo("(4, 9)"));
     }

@@ -11,7 +11,7 @@ internal sealed class PebbleEnvelopesTests
     public void A_damaged_tag_passes_the_checksums_of_a_real_log_and_table_and_fails_to_open([Values] bool isTable)
     {
         var file = isTable
-            ? RawBytes.FileOf(Upstream.Read("tables.sst.gz"), "fsm.db/000033.sst")
+            ? RawBytes.FileOf(RealNode.Read("tables.sst.gz"), "fsm.db/000033.sst")
             : Captured.Image("rotated").Files.Single(file => file.Name == "000004.log");
         var bytes = Captured.Bytes(file);
         foreach (var offset in PebbleEnvelopes.TagOffsets(file))
@@ -21,9 +21,9 @@ internal sealed class PebbleEnvelopesTests
 
         var disk = new Disk("n1")
             .With(file.Path, bytes)
-            .With("encryption/keys.json", Upstream.Read(isTable ? "tables-keys.json.gz" : "keys.json"));
+            .With("encryption/keys.json", RealNode.Read(isTable ? "tables-keys.json.gz" : "keys.json"));
         var result = new EnvelopeChecker().Check(
-            TestRun.Of([disk.Image], [], [], Upstream.Read(isTable ? "tables-kek" : "kek")),
+            TestRun.Of([disk.Image], [], [], RealNode.Read(isTable ? "tables-kek" : "kek")),
             CancellationToken.None);
         Assert.That(result.Findings.Select(found => found.Kind), Is.Not.Empty.And.All.EqualTo("envelope-broken"));
         Assert.That(result.Findings[0].Variant, Is.EqualTo("changed"));

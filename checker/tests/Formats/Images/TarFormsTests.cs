@@ -13,7 +13,7 @@ internal sealed class TarFormsTests
     [TestCaseSource(nameof(Forms))]
     public void Sparse_files_keep_their_length_and_byte_offsets(string form)
     {
-        using var image = TarImage.Read(new MemoryStream(Upstream.Read($"tar/{form}.tar.gz")));
+        using var image = TarImage.Read(new MemoryStream(RealNode.Read($"tar/{form}.tar.gz")));
 
         var log = Read(image, "n1/data/n1/wal/0.wal");
         var holes = Read(image, "n1/holes");
@@ -32,7 +32,7 @@ internal sealed class TarFormsTests
     [TestCaseSource(nameof(Forms))]
     public void Long_names_and_hard_links_are_listed_as_files_but_symlinks_are_not(string form)
     {
-        using var image = TarImage.Read(new MemoryStream(Upstream.Read($"tar/{form}.tar.gz")));
+        using var image = TarImage.Read(new MemoryStream(RealNode.Read($"tar/{form}.tar.gz")));
 
         var longest = $"n1/{new string('d', 90)}/{new string('e', 90)}/{new string('f', 120)}";
         Assert.Multiple(() =>
@@ -106,7 +106,7 @@ internal sealed class TarFormsTests
         Assert.That(() => image.Files.Single().Open(), Throws.InstanceOf<IOException>().With.Message.Contains("n1/absent"));
     }
 
-    private static byte[] Plain(string form) => Upstream.Read($"tar/{form}.tar.gz");
+    private static byte[] Plain(string form) => RealNode.Read($"tar/{form}.tar.gz");
 
     private static void Dispose(byte[] archive)
     {

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 internal sealed class TableFileTests
 {
     private const string Path = "data/n1/fsm.db/000033.sst";
-    private static readonly byte[] Bytes = Upstream.Read("tables.sst.gz");
+    private static readonly byte[] Bytes = RealNode.Read("tables.sst.gz");
 
     [Test]
     public void Every_entry_of_the_upstream_table_is_read()
@@ -32,7 +32,7 @@ internal sealed class TableFileTests
     [Test]
     public void The_scan_finds_all_130_clear_canaries_where_a_byte_search_finds_14()
     {
-        var canaries = Upstream.ReadCanaries("tables-canaries.jsonl.gz");
+        var canaries = RealNode.ReadCanaries("tables-canaries.jsonl.gz");
         var bytewise = canaries.Count(canary => Bytes.AsSpan().IndexOf(canary.Value.Span) >= 0);
 
         var result = new CanaryScanChecker().Check(

@@ -61,7 +61,7 @@ internal sealed class SidecarReaderTests
     [Test]
     public void A_sidecar_of_upstream_has_no_other_fields()
     {
-        var file = FileOf(Upstream.Sidecar, "keys.json");
+        var file = FileOf(RealNode.Sidecar, "keys.json");
 
         Assert.That(FileAccounts.Of(ImageOf(file), file).Parsed.Gaps(file.Length), Is.Empty);
     }

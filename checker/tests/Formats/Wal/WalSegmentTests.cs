@@ -10,7 +10,7 @@ internal sealed class WalSegmentTests
     [Test]
     public void The_beginning_of_an_upstream_log_is_read_up_to_where_the_excerpt_cuts_it()
     {
-        var (records, stop) = Read(Upstream.WalBeginning);
+        var (records, stop) = Read(RealNode.WalBeginning);
 
         Assert.Multiple(() =>
         {

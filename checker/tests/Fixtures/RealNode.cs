@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 /// <summary>Excerpts of the disks of a real elastickv cluster (commit d9a031d) that went through the rollout.</summary>
-internal static class Upstream
+internal static class RealNode
 {
     public static byte[] Kek { get; } = Read("kek");
 
@@ -20,7 +20,7 @@ internal static class Upstream
 
     public static byte[] Read(string name)
     {
-        using var resource = typeof(Upstream).Assembly.GetManifestResourceStream(name.Contains('/') ? name : "upstream/" + name)
+        using var resource = typeof(RealNode).Assembly.GetManifestResourceStream(name.Contains('/') ? name : "upstream/" + name)
             ?? throw new FileNotFoundException(name);
         using var plain = name.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(resource, CompressionMode.Decompress) : resource;
         using var bytes = new MemoryStream();
