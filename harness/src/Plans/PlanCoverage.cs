@@ -85,7 +85,7 @@ internal static class PlanCoverage
         if (avoidance.Forwarding)
             yield return new AvoidedSubject(Forwarding, "writes go straight to the leader");
         var workarounds = WorkaroundCatalogue.Create(avoidance);
-        foreach (var subject in workarounds.SelectMany(workaround => workaround.ListUntested(avoidance, settings)))
+        foreach (var subject in workarounds.SelectMany(workaround => workaround.ListUntested(settings)))
             yield return subject;
         foreach (var command in avoidance.ForwardedCommands)
             yield return new AvoidedSubject(command, "never sent through a follower");

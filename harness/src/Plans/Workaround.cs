@@ -6,14 +6,8 @@ namespace Elastickv.Jepsen.Harness.Plans;
 /// <summary>The names of workarounds that let a run get past a known bug without excluding faults.</summary>
 internal static class Workaround
 {
-    /// <summary>Sets a stopped node's <c>raft_applied_index</c> to the index of its newest snapshot.</summary>
-    public const string RaiseSidecarIndex = "raise-sidecar-index";
-
     /// <summary>Changes keys only while every node is caught up, so that none skips the change by snapshot.</summary>
     public const string CatchUpBeforeKeyChange = "catch-up-before-key-change";
-
-    /// <summary>Transfers leadership when a follower is stuck waiting for another snapshot.</summary>
-    public const string TransferWhenStalled = "transfer-when-stalled";
 
     /// <summary>Rebuilds a lost sidecar with epochs well above the registered ones.</summary>
     public const string RebuildSidecar = "rebuild-sidecar";
@@ -29,12 +23,6 @@ internal static class Workaround
 
     /// <summary>Rotates the raft key only once every node has registered under the current one.</summary>
     public const string WaitForRegistration = "wait-for-registration";
-
-    /// <summary>
-    /// Sends writes through followers only between faults, and only if they carry a canary value. Unlike other
-    /// workarounds, this does not prevent the bug, a write applied twice, but keeps it recognizable.
-    /// </summary>
-    public const string ForwardCanaries = "forward-canaries";
 
     public static ImmutableArray<string> All { get; } =
         [.. WorkaroundCatalogue.CreateAll().Select(workaround => workaround.Name)];

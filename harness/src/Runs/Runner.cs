@@ -74,7 +74,6 @@ internal sealed class Runner
             _timeline,
             setup.Time)
         {
-            Forwarding = _workarounds.Forwarding,
             IsDown = node => node.State == NodeState.Stopped && !_keeper.IsAtWork(node),
         };
     }
@@ -154,7 +153,6 @@ internal sealed class Runner
             new SuiteStallWatch(_timeline, _setup.Time).WatchAsync(watching.Token),
             new GroupWatch(_setup.Cluster, _setup.Control, _timeline, _setup.Time)
                 .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
-            _workarounds.WatchAsync(watching.Token),
             _setup.Plan.Settings is { Dense: true, Unencrypted: false }
                 ? new StateReaders(_setup.Cluster, _timeline, _setup.Time).WatchAsync(watching.Token)
                 : Task.CompletedTask,
@@ -261,7 +259,6 @@ internal sealed class Runner
         {
             await workDone.CancelAsync();
             await work;
-            _workarounds.AfterWorkload();
         }
     }
 

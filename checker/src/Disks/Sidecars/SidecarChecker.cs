@@ -127,10 +127,7 @@ internal sealed class SidecarChecker : IChecker
             || WasRaised(run, found)
             || found.Image.Files.Any(file => SnapshotFile.IndexOf(file) == found.Sidecar.RaftAppliedIndex);
 
-    /// <summary>
-    /// Checks whether a sidecar's applied index was set by a workaround, which raises it to each node's own snapshot
-    /// index.
-    /// </summary>
+    /// <summary>Checks whether a workaround wrote a sidecar's applied index.</summary>
     private static bool WasRaised(RunRecord run, FoundSidecar found) =>
         WorkaroundUsed.In(run.Timeline).Any(used => used.SidecarIndex == found.Sidecar.RaftAppliedIndex);
 

@@ -20,9 +20,6 @@ internal sealed record WorkaroundUsed(string Workaround, string Issue) : EventDa
     /// </summary>
     public ImmutableArray<uint> Keys { get; init; } = [];
 
-    /// <summary>How many forwarded writes were acknowledged.</summary>
-    public int? Writes { get; init; }
-
     /// <summary>The reason why the workaround could not be completed; null on success.</summary>
     public string? Failure { get; init; }
 
@@ -46,7 +43,6 @@ internal sealed record WorkaroundUsed(string Workaround, string Issue) : EventDa
         $"for known issue {Issue}"
         + (SidecarIndex is null ? "" : $"; sidecar index {SidecarIndex}")
         + (Keys.IsEmpty ? "" : $"; keys {string.Join(", ", Keys)}")
-        + (Writes is null ? "" : $"; forwarded writes: {Writes}")
         + (Refusal is null ? "" : $"; skipped, because this build refuses it: {Refusal}")
         + (Fallback is null ? "" : $"; instead, {Fallback}")
         + (Failure is null ? "" : $"; failed: {Failure}");

@@ -63,7 +63,7 @@ internal sealed class EventFormatTests
         new SidecarObserved("n1", Own, null), new SidecarObserved("n1", Own, 9), new SleptAtPoints([new(Site, 5)]),
         new SnapshotInstalled(9, 4), new StepDropped("rewrap", "why"), new StoreFull(0), new SuiteStalled(2),
         new TimeOfDay(DateTimeOffset.UnixEpoch), new WaitExpired("w1", "a leader"), new WorkloadSkipped("bank", "why"),
-        new WorkaroundUsed("wait", "U-01") { SidecarIndex = 9, Keys = [1, 3], Writes = 2, Failure = "why" },
+        new WorkaroundUsed("wait", "U-01") { SidecarIndex = 9, Keys = [1, 3], Failure = "why" },
         new WorkaroundUsed("wait", "U-01") { Refusal = "why", Fallback = "no node restarts" },
     ];
 

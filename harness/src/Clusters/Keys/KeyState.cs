@@ -11,8 +11,4 @@ internal sealed record KeyState(uint Storage, uint Raft, bool HasStorageEnvelope
         sidecar.StorageEnvelopeActive,
         sidecar.RaftCutover,
         string.Join(',', sidecar.Keys.Keys));
-
-    /// <summary>Checks whether this state equals another, except for keys that the other has retired.</summary>
-    public bool Covers(KeyState other) => this == other with { Keys = Keys }
-        && !other.Keys.Split(',').Except(Keys.Split(','), StringComparer.Ordinal).Any();
 }

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>
 /// Derives a node's sidecar from the leader's, for builds without <c>resync-sidecar</c>. The node would reject a plain
-/// copy, which has the leader's nonce epochs and an applied index older than the node's compacted log.
+/// copy, which has the leader's nonce epochs. The applied index stays, because the node compares it with its snapshot.
 /// </summary>
 internal static class SidecarRebuild
 {
@@ -25,8 +25,7 @@ internal static class SidecarRebuild
     /// <param name="leaders">The leader's <c>keys.json</c>.</param>
     /// <param name="own">The node's last sidecar, if known.</param>
     /// <param name="registered">The epochs under which the leader has registered the node.</param>
-    /// <param name="applied">An index that the leader had applied before its file was read.</param>
-    public static byte[]? Create(byte[] leaders, byte[]? own, IReadOnlyDictionary<uint, uint> registered, ulong applied)
+    public static byte[]? Create(byte[] leaders, byte[]? own, IReadOnlyDictionary<uint, uint> registered)
     {
         var earlier = SidecarContent.Parse(own);
         if (SidecarContent.Parse(leaders) is not { } current)
@@ -34,7 +33,6 @@ internal static class SidecarRebuild
         if (earlier is not null && KeyState.Of(earlier) != KeyState.Of(current))
             return null;
         var file = JsonNode.Parse(leaders)!;
-        file["raft_applied_index"] = Math.Max(applied, current.RaftAppliedIndex);
         foreach (var id in current.Keys.Keys)
         {
             // A node may have sealed under an epoch whose registration never came through.

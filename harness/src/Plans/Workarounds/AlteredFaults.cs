@@ -16,13 +16,10 @@ internal static class AlteredFaults
 
     private static IEnumerable<AvoidedFault> List(string workaround) => workaround switch
     {
-        Workaround.RaiseSidecarIndex or Workaround.WriteBeforeRestart =>
-            [new(AvoidedFault.Restarts) { From = RolloutAction.Bootstrap }],
+        Workaround.WriteBeforeRestart => [new(AvoidedFault.Restarts) { From = RolloutAction.Bootstrap }],
         Workaround.RegisterBeforeRotation => [new(AvoidedFault.Restarts) { From = RolloutAction.RotateStorage }],
         Workaround.SeedStore => [new(AvoidedFault.Joins) { From = RolloutAction.Bootstrap }],
-        Workaround.TransferWhenStalled => [new(AvoidedFault.Snapshots)],
         Workaround.RebuildSidecar => [new("wipe-sidecar"), new("rollback-sidecar")],
-        Workaround.ForwardCanaries => [new(AvoidedFault.Transfers)],
         _ => [],
     };
 }

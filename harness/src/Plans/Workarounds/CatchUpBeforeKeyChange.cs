@@ -19,7 +19,7 @@ internal sealed class CatchUpBeforeKeyChange() : WorkaroundHooks(Workaround.Catc
     public override IEnumerable<AvoidedFault> ListWindows(PlanSettings settings) =>
         KeyChanges.Select(step => new AvoidedFault(SelectLag(settings)) { From = step, Until = step });
 
-    public override IEnumerable<AvoidedSubject> ListUntested(Avoidance avoidance, PlanSettings settings) =>
+    public override IEnumerable<AvoidedSubject> ListUntested(PlanSettings settings) =>
         settings.Unencrypted ? [] : [new AvoidedSubject(SelectLag(settings), "not during a key change")];
 
     /// <summary>

@@ -13,15 +13,12 @@ internal static class MaskedPromises
 
     public static ImmutableArray<string> List(string workaround) => workaround switch
     {
-        Workaround.RaiseSidecarIndex => [.. Restarts, .. Sidecars, "older-sidecar-refused"],
         Workaround.WaitForRegistration => ["writers-registered"],
         Workaround.CatchUpBeforeKeyChange => ["snapshot-brings-keys", "sidecars-agree", "rotation-takes-effect"],
-        Workaround.TransferWhenStalled => ["snapshot-brings-keys"],
         Workaround.RebuildSidecar => [.. Sidecars, "sidecar-rebuilt", "nonces-unique", "writers-registered"],
         Workaround.SeedStore =>
             [.. Sidecars, "snapshot-brings-keys", "writers-registered", "store-encrypted", "replicas-agree"],
         Workaround.RegisterBeforeRotation or Workaround.WriteBeforeRestart => [.. Restarts, "writers-registered"],
-        Workaround.ForwardCanaries => ["linearizable", "transactions-atomic"],
         _ => [],
     };
 }

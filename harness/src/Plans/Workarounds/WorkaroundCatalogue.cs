@@ -8,15 +8,12 @@ internal static class WorkaroundCatalogue
     /// <summary>Creates all workarounds, in the order in which their hooks run.</summary>
     public static ImmutableArray<WorkaroundHooks> CreateAll() =>
     [
-        new RaiseSidecarIndex(),
         new WaitForRegistration(),
         new CatchUpBeforeKeyChange(),
-        new TransferWhenStalled(),
         new RebuildSidecar(),
         new SeedStore(),
         new RegisterBeforeRotation(),
         new WriteBeforeRestart(),
-        new ForwardCanaries(),
     ];
 
     /// <summary>Creates the workarounds that the given known issues require.</summary>

@@ -55,13 +55,10 @@ internal abstract class WorkaroundHooks(string name)
         settings;
 
     /// <summary>Lists the features that go untested because of the workaround.</summary>
-    public virtual IEnumerable<AvoidedSubject> ListUntested(Avoidance avoidance, PlanSettings settings) => [];
+    public virtual IEnumerable<AvoidedSubject> ListUntested(PlanSettings settings) => [];
 
     /// <summary>Runs while all nodes are stopped and empty, and must leave them so.</summary>
     public virtual Task BeforeClusterAsync(CancellationToken stop) => Task.CompletedTask;
-
-    /// <summary>A background task, from the start of the cluster until it is cancelled.</summary>
-    public virtual Task WatchAsync(CancellationToken stop) => Task.CompletedTask;
 
     /// <summary>Called for every timeline event. Must not record events itself.</summary>
     public virtual void Observe(RunEvent recorded)
@@ -84,25 +81,11 @@ internal abstract class WorkaroundHooks(string name)
     public virtual Task BeforeStorageKeyAsync(uint key, INode leader, TimeSpan timeout, CancellationToken stop) =>
         Task.CompletedTask;
 
-    /// <summary>
-    /// Called before starting a node whose files no fault has changed. It may be called several times per start.
-    /// </summary>
-    public virtual Task BeforeStartAsync(INode node, Func<INode, bool> hasOwnFiles, CancellationToken stop) =>
-        Task.CompletedTask;
-
-    /// <summary>Called when a node with untampered files refuses to start, before the refusal is recorded.</summary>
-    public virtual Task AfterRefusalAsync(INode node, CancellationToken stop) => Task.CompletedTask;
-
     /// <summary>Returns the sidecar that a node is to be repaired with.</summary>
     public virtual RebuiltSidecar BeforeRepair(RebuiltSidecar sidecar) => sidecar;
 
     /// <summary>Fills the empty disk of a node that is about to join.</summary>
     public virtual Task BeforeJoinAsync(RebuiltSidecar sidecar) => Task.CompletedTask;
-
-    /// <summary>Runs when the clients have stopped.</summary>
-    public virtual void AfterWorkload()
-    {
-    }
 
     protected void Record(WorkaroundUsed used, params ImmutableArray<string> nodes)
     {

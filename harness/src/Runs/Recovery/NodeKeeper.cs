@@ -40,7 +40,7 @@ internal sealed class NodeKeeper : INodeKeeper
         _evidence = new RepairEvidence(control, timeline);
         (_cluster, _timeline) = (cluster, timeline);
         _nodes = [.. cluster.Nodes.Select(node => new SupervisedNode(node))];
-        _starter = new NodeStarter(_nodes, workarounds, _evidence, timeline, lost);
+        _starter = new NodeStarter(_nodes, _evidence, timeline, lost);
         _sidecars = new SidecarRepair(cluster, control, _nodes, _starter, _evidence, workarounds, timeline, time);
         _members = new MemberReplacement(cluster, control, _nodes, _starter, _sidecars, _evidence, timeline, time);
     }
@@ -86,8 +86,6 @@ internal sealed class NodeKeeper : INodeKeeper
         Find(node).RecordExit(_timeline);
         Find(node).Apply(status => status.TakeDown());
         await _evidence.KeepExitAsync(Find(node));
-        // A start that the node must refuse may follow. It proves nothing if the node would refuse anyway.
-        await _starter.PrepareAsync(Find(node), cancellationToken);
     }
 
     public async Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken)

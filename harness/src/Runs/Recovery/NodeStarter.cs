@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Runs.Logs;
-using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
@@ -11,8 +10,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// </summary>
 /// <param name="endRun">Called once the majority is lost, or a node has rejected the suite's flags.</param>
 internal sealed class NodeStarter(
-    IReadOnlyList<SupervisedNode> nodes, RunWorkarounds workarounds, RepairEvidence evidence, Timeline timeline,
-    Action? endRun)
+    IReadOnlyList<SupervisedNode> nodes, RepairEvidence evidence, Timeline timeline, Action? endRun)
 {
     /// <summary>
     /// The time after which a start counts as hung. A container on a very busy machine can take 30 s.
@@ -27,15 +25,6 @@ internal sealed class NodeStarter(
     public FlagRejection? Rejection => _rejection;
 
     public bool IsMajorityLost => nodes.Count(node => node.Status.Health == Health.Lost) > nodes.Count / 2;
-
-    /// <summary>
-    /// Applies known bugs' workarounds before a stopped node starts, unless a fault has changed its files.
-    /// </summary>
-    public Task PrepareAsync(SupervisedNode node, CancellationToken cancellationToken) =>
-        node.HasUntamperedFiles && node.Node.State == NodeState.Stopped
-            ? workarounds.BeforeStartAsync(
-                node.Node, other => nodes.First(kept => kept.Node.Id == other.Id).HasUntamperedFiles, cancellationToken)
-            : Task.CompletedTask;
 
     /// <summary>Starts a node, records the outcome, and returns whether it became ready.</summary>
     public async Task<bool> StartAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
@@ -54,8 +43,6 @@ internal sealed class NodeStarter(
             return false;
         }
 
-        if (start is { Ready: false, Exit: not null } && node.HasUntamperedFiles)
-            await workarounds.AfterRefusalAsync(node.Node, CancellationToken.None);
         Record(node.Node, reason, start);
         if (start.Ready)
             node.Apply(status => status.Start());
@@ -120,7 +107,6 @@ internal sealed class NodeStarter(
         while (true)
         {
             var kill = await Points.BeforeStartAsync(node.Node, cancellationToken);
-            await PrepareAsync(node, cancellationToken);
             var start = await LaunchAsync(node, cancellationToken);
             if (start.Exit is { } exit)
                 node.MarkRecorded(exit);

@@ -18,9 +18,6 @@ internal sealed class RunWorkarounds(List<WorkaroundHooks> all)
 
     public bool PreparesNewcomers => all.Exists(workaround => workaround.PreparesNewcomers);
 
-    /// <summary>The workaround that limits when followers may receive writes; null if none applies.</summary>
-    public IForwardingWindow? Forwarding { get; private init; }
-
     public static RunWorkarounds Create(
         Plan plan, ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
     {
@@ -37,13 +34,10 @@ internal sealed class RunWorkarounds(List<WorkaroundHooks> all)
             timeline.Recorded += workaround.Observe;
         }
 
-        var window = asked.OfType<IForwardingWindow>().FirstOrDefault();
-        return new RunWorkarounds(asked) { Forwarding = avoid.Any(avoidance => avoidance.Forwarding) ? null : window };
+        return new RunWorkarounds(asked);
     }
 
     public Task BeforeClusterAsync(CancellationToken stop) => InOrderAsync(each => each.BeforeClusterAsync(stop));
-
-    public Task WatchAsync(CancellationToken stop) => Task.WhenAll(all.Select(each => each.WatchAsync(stop)));
 
     public async Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop)
     {
@@ -66,19 +60,11 @@ internal sealed class RunWorkarounds(List<WorkaroundHooks> all)
     public IRolloutCall AddTo(IRolloutCall call) =>
         call.Action == RolloutAction.RotateStorage ? new HookedRotation(call, all) : call;
 
-    public Task BeforeStartAsync(INode node, Func<INode, bool> hasOwnFiles, CancellationToken stop) =>
-        InOrderAsync(each => each.BeforeStartAsync(node, hasOwnFiles, stop));
-
-    public Task AfterRefusalAsync(INode node, CancellationToken stop) =>
-        InOrderAsync(each => each.AfterRefusalAsync(node, stop));
-
     public RebuiltSidecar BeforeRepair(RebuiltSidecar sidecar) =>
         all.Aggregate(sidecar, (current, each) => each.BeforeRepair(current));
 
     public Task BeforeJoinAsync(RebuiltSidecar sidecar) =>
         InOrderAsync(each => each.PreparesNewcomers ? each.BeforeJoinAsync(sidecar) : Task.CompletedTask);
-
-    public void AfterWorkload() => all.ForEach(each => each.AfterWorkload());
 
     private async Task InOrderAsync(Func<WorkaroundHooks, Task> hook)
     {

@@ -13,9 +13,9 @@ internal class SidecarRebuildTests
         var registered = new Dictionary<uint, uint> { [1] = 5, [2] = 1 };
 
         var rebuilt = SidecarContent.Parse(
-            SidecarRebuild.Create(Leaders.ToBytes(epoch: 9), Leaders.ToBytes(epoch: 3), registered, applied: 66))!;
+            SidecarRebuild.Create(Leaders.ToBytes(epoch: 9), Leaders.ToBytes(epoch: 3), registered))!;
 
-        Assert.That((rebuilt.RaftAppliedIndex, rebuilt.RaftCutover), Is.EqualTo((66UL, 38UL)));
+        Assert.That((rebuilt.RaftAppliedIndex, rebuilt.RaftCutover), Is.EqualTo((38UL, 38UL)));
         Assert.That(rebuilt.Keys.Values.Select(key => (int)key.LocalEpoch), Is.EqualTo([5, 3]));
     }
 
@@ -25,7 +25,6 @@ internal class SidecarRebuildTests
             SidecarRebuild.Create(
                 Leaders.ToBytes(),
                 (Leaders with { RaftCutover = 0 }).ToBytes(),
-                new Dictionary<uint, uint>(),
-                66),
+                new Dictionary<uint, uint>()),
             Is.Null);
 }

@@ -1,7 +1,5 @@
-using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -12,7 +10,6 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
-using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Execution;
 using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
@@ -64,22 +61,6 @@ internal sealed class WorkaroundTests
         _cluster.Apply(sidecar => sidecar with { Storage = 1, Raft = 2 });
     }
 
-    [TestCase(15UL, 15UL)]
-    [TestCase(25UL, 10UL)]
-    public async Task The_index_is_raised_to_the_snapshot_unless_that_skips_a_key_change(ulong snapshot, ulong index)
-    {
-        _node.Files = [new DiskFile($"data/n2/snap/{1:x16}-{snapshot:x16}.snap", 0, () => Stream.Null)];
-        var before = (await _node.ReadSidecarAsync(default))!;
-        await _node.KillAsync(default);
-        _cluster.Apply(sidecar => sidecar with { Storage = 3 });
-
-        await _keeper.TakeDownAsync(_node, grace: null, default);
-
-        Assert.That((await ReadSidecarAsync()).RaftAppliedIndex, Is.EqualTo(index));
-        Assert.That(_events.All[0].Data, Is.EqualTo(new SidecarKept(Encoding.UTF8.GetString(before), snapshot)));
-        Assert.That(Uses.Single().Failure is null, Is.EqualTo(index == snapshot));
-    }
-
     [TestCase(true)]
     [TestCase(false)]
     public async Task Clients_pause_until_a_lagging_node_is_ready_for_a_key_change(bool catchesUpWhenIdle)
@@ -112,6 +93,7 @@ internal sealed class WorkaroundTests
         var rebuilt = NotedSidecar.In(_events.All, RunNote.SidecarRebuilt).Single();
         var kept = _events.All.Select(recorded => recorded.Data).OfType<EpochsKept>().Single();
         Assert.That(rebuilt.Epochs.Values, Is.EqualTo([13, raftEpoch]));
+        Assert.That(rebuilt.Applied, Is.EqualTo((await ReadSidecarAsync(_cluster.Nodes[0])).RaftAppliedIndex));
         Assert.That(kept.Sidecar[1], Is.EqualTo(1));
         Assert.That(kept.Registered[1], Is.EqualTo(5));
     }
@@ -139,66 +121,6 @@ internal sealed class WorkaroundTests
         await call.PrepareAsync(_cluster.Nodes[0], state, Limit, default);
 
         Assert.That(_control.Calls, Is.EqualTo(["register n1 3", "register n2 3", "register n3 3"]));
-    }
-
-    [TestCase(100UL, 200UL, true, ExpectedResult = true)]
-    [TestCase(100UL, 200UL, false, ExpectedResult = false)]
-    [TestCase(100UL, 100UL, true, ExpectedResult = false)]
-    [TestCase(130UL, 200UL, true, ExpectedResult = false)]
-    public bool Only_a_follower_that_waits_for_a_second_snapshot_counts_as_stalled(ulong logged, ulong compacted, bool follows)
-    {
-        var watch = _workarounds.All.OfType<TransferWhenStalled>().Single();
-        var position = new LogPosition(logged, logged) { Follows = follows, Logged = logged, Snapshot = 100 };
-        var leader = new LogPosition(250, 250) { Snapshot = compacted };
-        Assert.That(watch.IsStalled(1, _node, position, leader), Is.False);
-
-        _clock.Advance(TimeSpan.FromSeconds(4));
-
-        return watch.IsStalled(1, _node, position, leader);
-    }
-
-    [Test]
-    public async Task A_snapshot_is_forced_only_after_every_node_has_caught_up()
-    {
-        var (lag, applied) = (PlanSample.Begin("f1", new FakeDelay { Lags = true }, "n3"), 17UL);
-        _control.Position = node => new LogPosition(20, node == _node ? ++applied : 20);
-
-        await _workarounds.BeforeFaultAsync(lag, _readiness, default);
-
-        Assert.That(applied, Is.EqualTo(20));
-    }
-
-    [Test]
-    public async Task A_follower_gets_only_canary_writes_and_only_between_faults()
-    {
-        var window = _workarounds.Forwarding;
-        var policy = new RequestPolicy([Issue], _control, _events.Timeline, _clock) { Forwarding = window };
-        var set = new RequestKind(["SET"]) { Writes = true, CarriesCanary = true };
-        await policy.Leader.RefreshAsync();
-
-        Assert.That(policy.Admits(set, _node), Is.True);
-        Assert.That(policy.Admits(set with { CarriesCanary = false }, _node), Is.False);
-        await _workarounds.BeforeFaultAsync(PlanSample.Begin("f1", new FakeDelay(), "n1"), _readiness, default);
-        Assert.That(policy.Admits(set, _node), Is.False);
-        _workarounds.AfterFault("f1");
-        _clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.That(policy.Admits(set, _node), Is.True);
-    }
-
-    [Test]
-    public void An_issue_that_avoids_all_forwarding_leaves_no_window() =>
-        Assert.That(Create([Issue, new() { Forwarding = true }]).Forwarding, Is.Null);
-
-    [Test]
-    public async Task A_snapshot_during_a_refused_start_is_a_failure_of_the_raise([Values] bool takesSnapshot)
-    {
-        await _keeper.TakeDownAsync(_node, grace: null, default);
-        if (takesSnapshot)
-            _node.Files = [new DiskFile($"data/n2/snap/{1:x16}-{15:x16}.snap", 0, () => Stream.Null)];
-
-        await _workarounds.AfterRefusalAsync(_node, default);
-
-        Assert.That(Uses.Any(used => used.Failure is not null), Is.EqualTo(takesSnapshot));
     }
 
     [Test]
@@ -257,5 +179,6 @@ internal sealed class WorkaroundTests
         PlanSample.Of(steps) with { Settings = PlanSample.Settings with { Avoid = [.. avoid] } },
         _cluster, _control, _events.Timeline, _clock);
 
-    private async Task<Sidecar> ReadSidecarAsync() => SidecarContent.Parse(await _node.ReadSidecarAsync(default))!;
+    private static async Task<Sidecar> ReadSidecarAsync(INode node) =>
+        SidecarContent.Parse(await node.ReadSidecarAsync(default))!;
 }

@@ -112,7 +112,7 @@ internal sealed class PromiseRowTests
     }
 
     [TestCase(Workaround.RebuildSidecar, ExpectedResult = "not tested")]
-    [TestCase(Workaround.ForwardCanaries, ExpectedResult = "kept")]
+    [TestCase(Workaround.WaitForRegistration, ExpectedResult = "kept")]
     public string Only_a_workaround_that_touches_a_promise_discounts_a_run(string name) =>
         Find("nonces-unique", Gate(Counting("nonces", "nonces") with { Workarounds = [new(name, "X", 1, 0)] })).Label;
 
