@@ -56,6 +56,7 @@ internal static class CommandLine
             ReferenceDefault.RefuseInGoModule(parsed, ".");
             if (ProjectOptions.Announce(parsed) is { } project)
                 output.WriteLine(project);
+            OutdatedFiles.Warn(parsed, error);
             var configuration = new InvocationConfiguration
             {
                 Output = output,

@@ -165,9 +165,14 @@ internal sealed class LifeLog : IDisposable
 
     private static ImmutableArray<KnownIssue> Unpack(JsonNode issues)
     {
-        // The trigger of a run's exit decides no life, and older files have it without its event.
+        // The trigger and the proof of a run's exit decide no life, and older files have some that cannot be read.
         foreach (var explanation in issues.AsArray().SelectMany(issue => issue?["explains"]?.AsArray() ?? []))
+        {
             explanation?.AsObject().Remove("when");
+            explanation?.AsObject().Remove("proof");
+        }
+
+        RemovedNames.Migrate(issues);
         return issues.Deserialize<ImmutableArray<KnownIssue>>(ConfigFile.Options);
     }
 

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans.Files;
 using static Elastickv.Jepsen.Workloads.Lives.ClusterStep;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
@@ -28,7 +29,9 @@ internal static class LifeSteps
         [.. ListKeyChanges(), .. ListCalls(), .. ListOverlaps(), .. ListStarts(), .. ListFaults(), .. ListEdits()];
 
     /// <exception cref="FormatException">There is no such step.</exception>
-    public static LifeStep Find(string name) => All.FirstOrDefault(step => step.Name == name)
+    public static LifeStep Find(string name) => FindCurrent(RemovedNames.MigrateSteps(name));
+
+    private static LifeStep FindCurrent(string name) => All.FirstOrDefault(step => step.Name == name)
         ?? FeatureSteps.Parse(name)
         ?? GuardSteps.Parse(name) ?? throw new FormatException(LifeSyntax.DescribeUnknownStep(
             name,

@@ -168,7 +168,7 @@ internal sealed class ProjectFileTests : IDisposable
 
     [TestCase("", true)]
     [TestCase("||||||| base\n  'drop-known': [],\n", true)]
-    [TestCase("  'accept-rare': true,\n", false)]
+    [TestCase("  'accept-known': true,\n", false)]
     public async Task A_conflict_of_two_recorded_fixes_is_resolved_and_no_other(string more, bool isResolved)
     {
         const string Start = "{\n  'known-issues': ['elastickv'],\n";

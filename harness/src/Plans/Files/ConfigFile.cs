@@ -58,7 +58,15 @@ internal static class ConfigFile
         return text.ReadToEnd();
     }
 
+    /// <summary>Parses a file's text, without the <see cref="RemovedNames"/>.</summary>
     internal static JsonNode? Parse(string text, string source)
+    {
+        var root = ParseAsWritten(text, source);
+        RemovedNames.Migrate(root);
+        return root;
+    }
+
+    internal static JsonNode? ParseAsWritten(string text, string source)
     {
         try
         {

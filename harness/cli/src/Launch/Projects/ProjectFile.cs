@@ -42,7 +42,7 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
         if (ConfigFile.Parse(text, path) is not JsonObject fields)
             throw new MalformedInputException(path, 1, """write an object, such as {"node-binary": "elastickv"}.""");
         var entries = new List<ProjectEntry>();
-        foreach (var (name, line) in ListKeys(text).Where(found => found.Name != "$schema"))
+        foreach (var (name, line) in ListKeys(text).Where(one => one.Name != "$schema" && fields.ContainsKey(one.Name)))
         {
             var key = ProjectKey.All.FirstOrDefault(known => known.Name == name)
                 ?? throw new MalformedInputException(path, line, $"unknown key \"{name}\": {Suggest(name)}");

@@ -17,7 +17,6 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new("admin-binary", ProjectValue.Path, "--node-binary", "--image"),
         new("known-issues", ProjectValue.Paths),
         new("accept-known", ProjectValue.Flag),
-        new("accept-rare", ProjectValue.Flag),
         new(DropKnown, ProjectValue.Texts, "--known-issues") { IsCumulative = true },
         new("reproductions", ProjectValue.Path),
         new("formats", ProjectValue.Path),

@@ -27,8 +27,6 @@ internal static class ProjectTemplates
           "known-issues": ["{{KnownIssueFile.Shipped}}", "{{KnownIssueFile.Name}}"],
           "accept-known": true,
 
-          // If true, a single new violation of consistency that two repeats do not show may pass as a warning.
-          "accept-rare": false,
           // Known bugs that you have fixed. Campaigns fail if one comes back. `known-issue --fixed ID` adds one.
           "drop-known": [],
 

@@ -1,0 +1,98 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Projects;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Cli.Tests.Commands;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+internal sealed class RemovedNamesTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [TestCase("'quarantine': { 'min-groups': 2, 'checkers': ['bank'] }")]
+    [TestCase("'explains': [{ 'kind': 'wrong-steps', 'steps': ['GET *'] }]")]
+    [TestCase("'explains': { 'kind': 'stale-reads', 'age': 1 }")]
+    [TestCase("'explains': [{ 'kind': 'node-down', 'proof': 'failed-write' }]")]
+    [TestCase("'explains': [{ 'kind': 'failures', 'error': 'busy', 'through': 'follower' }]")]
+    [TestCase("'explains': [{ 'kind': 'findings', 'fact': 'idle-since-snapshot' }]")]
+    [TestCase("'explains': [{ 'kind': 'findings', 'when': { 'event': 'start', 'during': { 'event': 'lag' } } }]")]
+    public void An_entry_that_rests_on_a_removed_name_loads_and_excuses_nothing(string fields)
+    {
+        var issue = ReadEntry(fields);
+
+        Assert.That(issue.MatchesBySymptom, Is.False);
+        Assert.That(((FindingsExplanation)issue.CompleteExplanations().Single()).Signature, Is.EqualTo(["none"]));
+    }
+
+    [Test]
+    public void An_entry_keeps_what_was_not_removed()
+    {
+        var issue = ReadEntry("""
+            'explains': [{ 'kind': 'lost-updates' }, { 'kind': 'failures', 'error': 'busy', 'through': 'any' }],
+            'avoid': { 'workarounds': ['raise-sidecar-index', 'seed-store'] },
+            'lives': [{ 'trigger': 'restart raised$', 'shows': ['stops'], 'shortest': ['lone, restart raised'] }]
+            """);
+
+        Assert.That(((FailuresExplanation)issue.Explanations.Single()).Error, Is.EqualTo("busy"));
+        Assert.That(issue.Avoid!.Workarounds, Is.EqualTo(["seed-store"]));
+        Assert.That((issue.Lives[0].Trigger, issue.Lives[0].Shortest[0]), Is.EqualTo(("restart$", "lone, restart")));
+    }
+
+    [TestCase("raise-sidecar-index")]
+    [TestCase("forward-canaries")]
+    [TestCase("transfer-when-stalled")]
+    public void A_plan_and_a_scenario_lose_a_removed_workaround(string name)
+    {
+        var text = $$"""
+            { 'version': 1, 'steps': [{ 'wait': { 'delay': 1 } }],
+              'settings': { 'avoid': [{ 'issue': 'K-1', 'workarounds': ['{{name}}', 'seed-store'] }] } }
+            """;
+        var plan = ScenarioFile.Parse(text.Replace('\'', '"'), "old.json").PlanOf(1, Overrides.None);
+        var stored = JsonNode.Parse(PlanFile.Bytes(plan))!;
+        stored["settings"]!["avoid"]![0]!["workarounds"]!.AsArray().Add(name);
+
+        var read = PlanFile.Parse(Encoding.UTF8.GetBytes(stored.ToJsonString()), "plan.json", FaultCatalogue.All);
+
+        Assert.That(plan.Settings.Avoid.Single().Workarounds, Is.EqualTo(["seed-store"]));
+        Assert.That(read.Settings.Avoid.Single().Workarounds, Is.EqualTo(["seed-store"]));
+    }
+
+    [Test]
+    public void A_life_restarts_without_raising_the_index() =>
+        Assert.That($"{Life.Parse("lone, bootstrap, restart raised")}", Is.EqualTo("lone, bootstrap, restart"));
+
+    [Test]
+    public async Task Each_file_of_the_user_gets_one_warning()
+    {
+        var list = Write("list.json", "[{ 'id': 'K-1', 'link': '', 'quarantine': { 'checkers': ['bank'] } }]");
+        var project = Write("jepsen.json", "{ 'accept-rare': true, 'known-issues': ['list.json'] }");
+
+        var run = await CommandLineRun.OfAsync("judge", Path.Combine(_folder, "absent"), "--project", project);
+
+        var warnings = run.Error.Split('\n').Where(line => line.StartsWith("Warning", StringComparison.Ordinal));
+        Assert.That(ProjectFile.Read(project).Entries.Select(entry => entry.Key.Name), Is.EqualTo(["known-issues"]));
+        Assert.That(
+            warnings.Select(line => (line.Split(' ')[1], line.Split('(', ')')[1])),
+            Is.EqualTo([(list, "quarantine"), (project, "accept-rare")]));
+    }
+
+    private KnownIssue ReadEntry(string fields) => KnownIssueLists
+        .Combine([Write("list.json", $$"""[{ 'id': 'K-1', 'link': '', 'signature': 'write-lost', {{fields}} }]""")])
+        .Single();
+
+    private string Write(string name, string text)
+    {
+        File.WriteAllText(Path.Combine(_folder, name), text.Replace('\'', '"'));
+        return Path.Combine(_folder, name);
+    }
+}
