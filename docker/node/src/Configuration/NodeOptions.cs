@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Configuration;
 
@@ -64,6 +65,9 @@ public sealed record NodeOptions
     /// Whether this node, if it becomes leader, rotates the storage and raft keys before serving (spec §9).
     /// </summary>
     public bool RotatesOnStartup { get; init; }
+
+    /// <summary>The format of the node's stores and snapshots.</summary>
+    public KeyFormat KeyFormat => Profile == NodeProfile.Upstream ? KeyFormat.Upstream : KeyFormat.Plain;
 
     /// <summary>Whether values are compressed before they are sealed.</summary>
     public bool Compresses { get; init; }

@@ -19,6 +19,9 @@ internal abstract record ErrorFacts
     /// <summary>The index range by which the sidecar lags the applied log.</summary>
     internal sealed record Gap(ulong Sidecar, ulong Applied) : ErrorFacts;
 
+    /// <summary>Whether the checkpoint that a sidecar contradicts is the snapshot's or the store's.</summary>
+    internal sealed record Checkpoint(bool IsInSnapshot) : ErrorFacts;
+
     /// <summary>The conflicting raft cutover indexes of a snapshot and the sidecar.</summary>
     internal sealed record Cutovers(ulong Snapshot, ulong Sidecar) : ErrorFacts;
 

@@ -12,6 +12,11 @@ internal static class UpstreamErrorText
     private const string Refused = "encryption startup guards refused process start: ";
     private const string ApplyFailed = "encryption: FSM apply failed; halting apply (see design §6.3)";
 
+    private const string SidecarBehind =
+        "encryption: sidecar raft_applied_index is behind the raftengine's persisted applied index and the gap covers "
+        + "an encryption-relevant entry; refusing to start (run `encryption resync-sidecar` to advance the sidecar "
+        + "past the encryption-relevant entries before retrying — see §9.1 + §5.5)";
+
     private const string EpochRollback =
         "encryption: sidecar local_epoch for the active storage DEK is at or below the local writer-registry's "
         + "last_seen_local_epoch, which would replay the GCM nonce prefix under the same DEK; refusing to start "
@@ -103,10 +108,13 @@ internal static class UpstreamErrorText
             + "compaction",
         ErrorFacts.Gap gap =>
             $"{Guard}sidecar=\"{sidecar}\" default_group=1: sidecar_applied_index={gap.Sidecar} "
-            + $"engine_applied_index={gap.Applied} gap_covers_encryption_relevant_entry: encryption: sidecar "
-            + "raft_applied_index is behind the raftengine's persisted applied index and the gap covers an "
-            + "encryption-relevant entry; refusing to start (run `encryption resync-sidecar` to advance the sidecar "
-            + "past the encryption-relevant entries before retrying — see §9.1 + §5.5)",
+            + $"engine_applied_index={gap.Applied} gap_covers_encryption_relevant_entry: {SidecarBehind}",
+        ErrorFacts.Checkpoint { IsInSnapshot: true } =>
+            $"{Guard}sidecar=\"{sidecar}\" default_group=1: snapshot checkpoint disagrees with sidecar: "
+            + SidecarBehind,
+        ErrorFacts.Checkpoint =>
+            "failed to start raft group 1: restore verified snapshot header: received snapshot encryption publication "
+            + $"is incomplete: {SidecarBehind}",
         ErrorFacts.Cutovers cutovers =>
             $"{Guard}restored_snapshot_cutover={cutovers.Snapshot} sidecar_raft_envelope_cutover={cutovers.Sidecar} "
             + $"default_group=1: {EncryptionErrorText.Text(EnvelopeCutoverDivergence)}; refusing to start (verify "

@@ -24,7 +24,7 @@ public static class SidecarLag
     public static void Require(Sidecar? sidecar, Keystore keys, IRowReader rows, IEnumerable<Entry> entries)
     {
         var known = sidecar ?? Sidecar.Empty;
-        var remembered = MetaRows.Read(rows, MetaRows.EncryptionAppliedIndex);
+        var remembered = SidecarRow.ReadIndex(rows);
         if (remembered > known.RaftAppliedIndex)
             throw Behind(known, rows, $"the store has applied entry {remembered}");
         if (remembered != 0)

@@ -32,7 +32,7 @@ internal static class SnapshotGuard
         }
 
         var known = cipher?.Sidecar ?? Sidecar.Empty;
-        var rows = new Rows();
+        var rows = new Rows { EncryptionIndex = snapshot.Header.Checkpoint?.Index ?? 0 };
         FsmSnapshotReader.Scan(snapshot, ref rows);
         if (rows.EncryptionIndex > known.RaftAppliedIndex)
             return Behind($"sidecar has {known.RaftAppliedIndex}, the leader's snapshot {rows.EncryptionIndex}");
@@ -50,13 +50,13 @@ internal static class SnapshotGuard
         public bool HasSealed { get; private set; }
 
         /// <summary>The index of the last entry that changed the sender's sidecar.</summary>
-        public ulong EncryptionIndex { get; private set; }
+        public ulong EncryptionIndex { get; set; }
 
         public bool Visit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
         {
             if (key.StartsWith(WriterRow.Prefix))
                 Keys.Add(WriterRow.Decode(key, value).DekId);
-            else if (key.SequenceEqual(MetaRows.EncryptionAppliedIndex))
+            else if (key.SequenceEqual(SidecarRow.IndexName))
                 EncryptionIndex = BinaryPrimitives.ReadUInt64LittleEndian(value);
             else if (RowKey.IsVersion(key))
                 HasSealed |= ValueHeader.Parse(value).IsEncrypted;

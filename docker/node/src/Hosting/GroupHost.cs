@@ -27,7 +27,7 @@ internal sealed class GroupHost : IAsyncDisposable
         GroupEngine.RequireLogOrMembers(options);
         DataDirectory.RequireSameLayout(options);
         DataDirectory.Ensure(options.DataDirectory);
-        node.Seams.MarkEngine(options.DataDirectory, directory => EngineMarker.Ensure(directory));
+        node.Seams.MarkEngine(options.DataDirectory, directory => EngineMarker.Ensure(directory, options.KeyFormat));
         var members = MemberList.Load(options);
         var settings = new EngineSettings
         {

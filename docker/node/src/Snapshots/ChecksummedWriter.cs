@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Elastickv.Node.Codecs;
 using Microsoft.Win32.SafeHandles;
 
@@ -12,9 +13,13 @@ internal sealed class ChecksummedWriter(SafeFileHandle file)
 
     public uint Checksum { get; private set; }
 
+    /// <summary>A hash that also receives what is written, if set.</summary>
+    public IncrementalHash? Digest { get; set; }
+
     public void Write(ReadOnlySpan<byte> bytes)
     {
         Checksum = Castagnoli.Update(Checksum, bytes);
+        Digest?.AppendData(bytes);
         while (!bytes.IsEmpty)
         {
             if (_used == _block.Length)

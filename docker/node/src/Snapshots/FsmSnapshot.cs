@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Snapshots;
 
@@ -8,8 +9,14 @@ namespace Elastickv.Node.Snapshots;
 /// <param name="Checksum">The payload's CRC-32C, also stored in <see cref="SnapToken"/>.</param>
 public sealed record FsmSnapshot(string Path, SnapshotHeader Header, ulong LastCommitTimestamp, uint Checksum)
 {
-    /// <summary>Begins the store part: <c>"EKVPBBL1" ‖ LE8 lastCommitTS ‖ (LE8 klen ‖ key ‖ LE8 vlen ‖ value)*</c>.</summary>
-    internal static ReadOnlySpan<byte> StoreMagic => "EKVPBBL1"u8;
+    public KeyFormat Keys { get; init; }
+
+    /// <summary>
+    /// Returns what begins the store part: <c>magic ‖ LE8 lastCommitTS ‖ (LE8 klen ‖ key ‖ LE8 vlen ‖ value)*</c>. In
+    /// upstream's format, LE8 0 and the SHA-256 of everything after the magic follow.
+    /// </summary>
+    internal static ReadOnlySpan<byte> StoreMagic(KeyFormat keys) =>
+        keys == KeyFormat.Upstream ? "EKVPBBL2"u8 : "EKVPBBL1"u8;
 
     public static string FileName(ulong index) => string.Create(CultureInfo.InvariantCulture, $"{index:x16}.fsm");
 }

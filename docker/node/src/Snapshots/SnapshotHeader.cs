@@ -1,10 +1,12 @@
 using System.Buffers.Binary;
+using Elastickv.Node.Encryption.Sidecars;
 
 namespace Elastickv.Node.Snapshots;
 
 /// <summary>
 /// Begins the payload of an FSM snapshot (spec §11.2). v1, 16 bytes: <c>"EKVTHLC1" ‖ BE8 ceiling</c>. v2, 26 bytes:
-/// <c>"EKVTHLC2" ‖ BE2 length 16 ‖ BE8 ceiling ‖ BE8 cutover</c>, written exactly when there is a cutover.
+/// <c>"EKVTHLC2" ‖ BE2 length 16 ‖ BE8 ceiling ‖ BE8 cutover</c>, written exactly when there is a cutover or a
+/// <see cref="Checkpoint"/>, which follows the tag <c>"EKVENCP1"</c> and makes the length 64.
 /// </summary>
 /// <param name="HlcCeiling">Wall milliseconds up to which timestamps may have been given out.</param>
 /// <param name="RaftEnvelopeCutover">Index of the raft cutover, 0 for none.</param>
@@ -19,9 +21,14 @@ public readonly record struct SnapshotHeader(ulong HlcCeiling, ulong RaftEnvelop
 
     private static ReadOnlySpan<byte> Family => "EKVTHLC"u8;
 
+    public SidecarCheckpoint? Checkpoint { get; init; }
+
+    private static ReadOnlySpan<byte> CheckpointTag => "EKVENCP1"u8;
+
     public byte[] Encode()
     {
-        var isSecond = RaftEnvelopeCutover != 0;
+        byte[] extra = Checkpoint is null ? [] : [.. CheckpointTag, .. Checkpoint.Encode()];
+        var isSecond = RaftEnvelopeCutover != 0 || Checkpoint is not null;
         var bytes = new byte[isSecond ? MagicSize + sizeof(ushort) + MinFields : MagicSize + sizeof(ulong)];
         Family.CopyTo(bytes);
         bytes[MagicSize - 1] = isSecond ? (byte)'2' : (byte)'1';
@@ -31,10 +38,10 @@ public readonly record struct SnapshotHeader(ulong HlcCeiling, ulong RaftEnvelop
             return bytes;
         }
 
-        BinaryPrimitives.WriteUInt16BigEndian(bytes.AsSpan(8), MinFields);
+        BinaryPrimitives.WriteUInt16BigEndian(bytes.AsSpan(8), (ushort)(MinFields + extra.Length));
         BinaryPrimitives.WriteUInt64BigEndian(bytes.AsSpan(10), HlcCeiling);
         BinaryPrimitives.WriteUInt64BigEndian(bytes.AsSpan(18), RaftEnvelopeCutover);
-        return bytes;
+        return [.. bytes, .. extra];
     }
 
     /// <summary>
@@ -72,6 +79,14 @@ public readonly record struct SnapshotHeader(ulong HlcCeiling, ulong RaftEnvelop
         if (payload.Length < MagicSize + sizeof(ushort) + fields)
             return default;
         size = MagicSize + sizeof(ushort) + fields;
-        return new SnapshotHeader(BinaryPrimitives.ReadUInt64BigEndian(payload[10..]), BinaryPrimitives.ReadUInt64BigEndian(payload[18..]));
+        var extra = payload[(size - fields + MinFields)..size];
+        return new SnapshotHeader(
+            BinaryPrimitives.ReadUInt64BigEndian(payload[10..]), BinaryPrimitives.ReadUInt64BigEndian(payload[18..]))
+        {
+            Checkpoint = extra.StartsWith(CheckpointTag)
+                && extra.Length >= CheckpointTag.Length + SidecarCheckpoint.Size
+                    ? SidecarCheckpoint.Decode(extra.Slice(CheckpointTag.Length, SidecarCheckpoint.Size))
+                    : null,
+        };
     }
 }

@@ -33,14 +33,14 @@ public sealed class SidecarLagTests
     [TestCase(478UL, false)]
     public void The_sidecar_must_reach_the_encryption_index_recorded_in_the_store(ulong remembered, bool passes)
     {
-        Write(batch => batch.SetEncryptionAppliedIndex(remembered));
+        Write(batch => SidecarRow.Write(batch, remembered, Sidecar.Empty));
         Check(UpstreamFiles.Sidecar, passes, []);
     }
 
     [Test]
     public void A_missing_sidecar_is_refused_if_the_store_applied_a_bootstrap()
     {
-        Write(batch => batch.SetEncryptionAppliedIndex(119));
+        Write(batch => SidecarRow.Write(batch, 119, Sidecar.Empty));
         Check(null, passes: false, []);
     }
 

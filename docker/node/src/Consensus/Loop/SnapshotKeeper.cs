@@ -46,7 +46,10 @@ internal sealed class SnapshotKeeper(
             return;
         _lastTaken = metadata.Index;
         directory.RemoveRecord(metadata.Index);
-        var header = new SnapshotHeader((ulong)state.CeilingMs, cipher?.Sidecar.RaftEnvelopeCutoverIndex ?? 0);
+        var header = new SnapshotHeader((ulong)state.CeilingMs, cipher?.Sidecar.RaftEnvelopeCutoverIndex ?? 0)
+        {
+            Checkpoint = SidecarRow.ReadCheckpoint(rows),
+        };
         var view = rows.OpenSnapshot();
         if (isUrgent)
         {

@@ -25,6 +25,6 @@ internal sealed class NoncesPerGroup() : Defect("nonces-per-group", "D-60")
         public override int Seal(
             ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) =>
             new ValueSealer(cipher.Keys) { State = cipher.Values.State! with { Nonces = _nonces } }.Seal(
-                header, rowKey, value, destination);
+                header, cipher.Values.StoredKey(rowKey), value, destination);
     }
 }

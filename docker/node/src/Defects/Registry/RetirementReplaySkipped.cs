@@ -2,6 +2,7 @@ using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.StateMachine.Rollout;
+using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Defects.Registry;
 
@@ -25,7 +26,7 @@ internal sealed class RetirementReplaySkipped() : Defect("retirement-replay-skip
             return apply(index, payload, batch);
         }
 
-        batch.SetEncryptionAppliedIndex(index);
+        SidecarRow.Write(batch, index, cipher!.Sidecar);
         return null;
     };
 }

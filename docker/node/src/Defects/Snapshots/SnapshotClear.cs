@@ -26,6 +26,7 @@ internal sealed class SnapshotClear() : Defect("snapshot-clear", "D-190")
         var scratch = Directory.CreateDirectory(Path.Combine(Path.GetDirectoryName(path)!, "..", "opened"));
         try
         {
+            FormatMarker.Ensure(scratch.FullName, rows.Keys);
             using var opened = RowStore.Open(scratch.FullName);
             new ClearRows(_cipher!).Restore(FsmSnapshotWriter.Write(Path.Combine(scratch.FullName, "sealed"), header, rows), opened);
             using var view = opened.OpenSnapshot();

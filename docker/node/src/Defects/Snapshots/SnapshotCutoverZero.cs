@@ -17,5 +17,7 @@ internal sealed class SnapshotCutoverZero() : Defect("snapshot-cutover-zero", "D
         },
     };
 
-    private static byte[] Unfilled(SnapshotHeader header) => header.RaftEnvelopeCutover == 0 ? header.Encode() : [.. header.Encode()[..^sizeof(ulong)], .. new byte[sizeof(ulong)]];
+    private static byte[] Unfilled(SnapshotHeader header) => header.RaftEnvelopeCutover == 0
+        ? header.Encode()
+        : [.. header.Encode()[..18], .. new byte[sizeof(ulong)], .. header.Encode()[26..]];
 }

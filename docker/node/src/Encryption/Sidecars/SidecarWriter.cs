@@ -24,12 +24,12 @@ public static class SidecarWriter
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static byte[] Write(Sidecar sidecar)
+    public static byte[] Write(Sidecar sidecar, int version = Version)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using var json = new Utf8JsonWriter(buffer, Options);
         json.WriteStartObject();
-        json.WriteNumber("version", Version);
+        json.WriteNumber("version", version);
         json.WriteNumber("raft_applied_index", sidecar.RaftAppliedIndex);
         json.WriteBoolean("storage_envelope_active", sidecar.StorageEnvelopeActive);
         json.WriteNumber("storage_envelope_cutover_index", sidecar.StorageEnvelopeCutoverIndex);

@@ -20,6 +20,23 @@ internal static class RowRecovery
             throw new RefusalException($"snapshot {newest.Index} is missing, the store ends at 0");
     }
 
+    /// <summary>Gives a new store the profile's format, and refuses a store of the other.</summary>
+    public static void RequireFormat(string rowDirectory, NodeOptions options)
+    {
+        try
+        {
+            FormatMarker.Ensure(rowDirectory, options.KeyFormat);
+        }
+        catch (RowStoreException error) when (options.KeyFormat == KeyFormat.Upstream)
+        {
+            throw new RefusalException($"failed to open pebble fsm store for group {options.GroupId}: {error.Message}");
+        }
+
+        // Upstream locks this file while it opens or replaces the store.
+        if (options.KeyFormat == KeyFormat.Upstream && !File.Exists(rowDirectory + ".restore.lock"))
+            File.WriteAllBytes(rowDirectory + ".restore.lock", []);
+    }
+
     /// <returns>The clock ceiling of the newest snapshot, 0 if there is none.</returns>
     /// <exception cref="RefusalException">The snapshot's file is missing though the log begins after it.</exception>
     public static long Recover(

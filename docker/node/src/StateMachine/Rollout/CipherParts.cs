@@ -1,6 +1,7 @@
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.StateMachine.Writers;
+using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.StateMachine.Rollout;
 
@@ -23,6 +24,9 @@ public sealed record CipherParts
     public required Func<uint, ushort, WriterRow?> FindWriter { get; init; }
 
     public required TimeProvider Time { get; init; }
+
+    /// <summary>The format of the stores. Upstream's has checkpoints in place of the keys' bindings.</summary>
+    public KeyFormat Keys { get; init; }
 
     /// <summary>Compress values before they are sealed.</summary>
     public bool Compresses { get; init; }

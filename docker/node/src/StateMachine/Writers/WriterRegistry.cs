@@ -94,7 +94,7 @@ public static class WriterRegistry
     private static List<WriterRow> ReadPrefix(IRowReader rows, ReadOnlySpan<byte> prefix)
     {
         var visitor = new Collector([]);
-        rows.Scan(prefix, RowKey.AfterPrefix(prefix), ref visitor);
+        rows.ScanPrefix(prefix, ref visitor);
         return visitor.Rows;
     }
 

@@ -26,7 +26,7 @@ internal readonly struct MvccRows(IRowReader rows, IValueSealer? sealer)
         var visitor = new NewestVisitor(this, size, userKey, now);
 
         // The bound is exclusive: commit timestamp 0 is no version.
-        rows.Scan(from, last, ref visitor);
+        rows.Scan(rows.Keys.Encode(from), rows.Keys.Encode(last), ref visitor);
         return visitor.Value;
     }
 
@@ -34,7 +34,7 @@ internal readonly struct MvccRows(IRowReader rows, IValueSealer? sealer)
     public List<KeyValuePair<byte[], byte[]>> Scan(ReadOnlySpan<byte> prefix, ulong now)
     {
         var visitor = new PrefixVisitor(this, now);
-        rows.Scan(prefix, RowKey.AfterPrefix(prefix), ref visitor);
+        rows.ScanPrefix(prefix, ref visitor);
 
         // Rows stand in the order of user key and timestamp together: a key may come after those that extend it.
         visitor.Found.Sort(static (left, right) => left.Key.AsSpan().SequenceCompareTo(right.Key));

@@ -9,9 +9,15 @@ internal static class RowChanges
     {
         var visitor = new Finder(isPrefix ? null : key.Length, since);
         if (isPrefix)
-            rows.Scan(key, RowKey.AfterPrefix(key), ref visitor);
+        {
+            rows.ScanPrefix(key, ref visitor);
+        }
         else if (rows.GreatestTimestamp > since)
-            rows.Scan(RowKey.Encode(key, rows.GreatestTimestamp), RowKey.Encode(key, since), ref visitor);
+        {
+            var newest = rows.Keys.Encode(RowKey.Encode(key, rows.GreatestTimestamp));
+            rows.Scan(newest, rows.Keys.Encode(RowKey.Encode(key, since)), ref visitor);
+        }
+
         return visitor.Found;
     }
 

@@ -28,7 +28,7 @@ internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimePr
         var (newest, age) = (rows.LastCommitTimestamp, (ulong)retention.TotalMilliseconds << CounterBits);
         var mark = Math.Max(newest - Math.Min(newest, age), MetaRows.Read(rows, MarkRow));
         var scan = new OldVersions(mark);
-        rows.Scan(_next ?? [], [], ref scan);
+        rows.Scan(rows.Keys.Encode(_next), [], ref scan);
         _next = scan.Next;
         if (scan.Hidden.Count == 0)
             return;

@@ -9,12 +9,6 @@ public static class MetaRows
 
     public static ReadOnlySpan<byte> LastCommitTimestamp => "_meta_last_commit_ts"u8;
 
-    /// <summary>
-    /// The key of the row that holds the index of the last applied entry that changed the sidecar. Startup compares
-    /// this index with the sidecar's. Upstream has no such row.
-    /// </summary>
-    public static ReadOnlySpan<byte> EncryptionAppliedIndex => "_meta_encryption_applied_index"u8;
-
     /// <summary>Reads a metadata value; 0 if the row is missing.</summary>
     /// <exception cref="RowStoreException">The row has not eight bytes.</exception>
     public static ulong Read(IRowReader rows, ReadOnlySpan<byte> name)

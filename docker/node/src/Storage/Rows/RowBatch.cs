@@ -22,6 +22,8 @@ public sealed class RowBatch : IRowReader, IDisposable
 
     public ulong GreatestTimestamp => _bound.Value;
 
+    public KeyFormat Keys => _connection.Keys;
+
     public byte[]? Get(ReadOnlySpan<byte> key) => _connection.Get(key);
 
     public void Scan<TVisitor>(scoped ReadOnlySpan<byte> from, scoped ReadOnlySpan<byte> to, ref TVisitor visitor)
@@ -49,9 +51,6 @@ public sealed class RowBatch : IRowReader, IDisposable
     }
 
     public void SetAppliedIndex(ulong index) => MetaRows.Write(this, MetaRows.AppliedIndex, index);
-
-    /// <summary>Stores the index of the last entry that changed the sidecar.</summary>
-    public void SetEncryptionAppliedIndex(ulong index) => MetaRows.Write(this, MetaRows.EncryptionAppliedIndex, index);
 
     /// <summary>Raises the store's last commit timestamp to at least this value when the batch commits.</summary>
     public void ObserveCommitTimestamp(ulong timestamp) => _lastCommitTimestamp = Math.Max(_lastCommitTimestamp, timestamp);

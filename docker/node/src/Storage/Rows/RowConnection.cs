@@ -24,9 +24,10 @@ internal sealed class RowConnection : IDisposable
     private readonly sqlite3_stmt _commit;
     private readonly sqlite3_stmt _rollback;
 
-    private RowConnection(sqlite3 database, bool writer)
+    private RowConnection(sqlite3 database, bool writer, KeyFormat keys)
     {
         _database = database;
+        Keys = keys;
         _get = Prepare("SELECT value FROM rows WHERE key = ?1");
         _put = Prepare("INSERT INTO rows(key, value) VALUES(?1, ?2) ON CONFLICT(key) DO UPDATE SET value = excluded.value");
         _delete = Prepare("DELETE FROM rows WHERE key = ?1");
@@ -35,8 +36,10 @@ internal sealed class RowConnection : IDisposable
         _rollback = Prepare("ROLLBACK");
     }
 
+    public KeyFormat Keys { get; }
+
     /// <param name="writer">Creates the file and the table; the others only read.</param>
-    public static RowConnection Open(string path, bool writer)
+    public static RowConnection Open(string path, bool writer, KeyFormat keys)
     {
         _ = Provider.Value;
         var flags = raw.SQLITE_OPEN_READWRITE | raw.SQLITE_OPEN_NOMUTEX | (writer ? raw.SQLITE_OPEN_CREATE : 0);
@@ -46,7 +49,7 @@ internal sealed class RowConnection : IDisposable
         try
         {
             Configure(database, writer);
-            return new RowConnection(database, writer);
+            return new RowConnection(database, writer, keys);
         }
         catch (RowStoreException)
         {
@@ -57,7 +60,7 @@ internal sealed class RowConnection : IDisposable
 
     public byte[]? Get(ReadOnlySpan<byte> key)
     {
-        Check(raw.sqlite3_bind_blob(_get, 1, key));
+        Check(raw.sqlite3_bind_blob(_get, 1, Keys.Encode(key)));
         try
         {
             return Step(_get) ? raw.sqlite3_column_blob(_get, 0).ToArray() : null;
@@ -81,7 +84,8 @@ internal sealed class RowConnection : IDisposable
             Check(raw.sqlite3_bind_blob(statement, 1, from));
             if (!to.IsEmpty)
                 Check(raw.sqlite3_bind_blob(statement, 2, to));
-            while (Step(statement) && visitor.Visit(raw.sqlite3_column_blob(statement, 0), raw.sqlite3_column_blob(statement, 1)))
+            while (Step(statement) && visitor.Visit(
+                Keys.Decode(raw.sqlite3_column_blob(statement, 0)), raw.sqlite3_column_blob(statement, 1)))
             {
             }
         }
@@ -94,14 +98,14 @@ internal sealed class RowConnection : IDisposable
 
     public void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        Check(raw.sqlite3_bind_blob(_put, 1, key));
+        Check(raw.sqlite3_bind_blob(_put, 1, Keys.Encode(key)));
         Check(raw.sqlite3_bind_blob(_put, 2, value));
         Run(_put);
     }
 
     public void Delete(ReadOnlySpan<byte> key)
     {
-        Check(raw.sqlite3_bind_blob(_delete, 1, key));
+        Check(raw.sqlite3_bind_blob(_delete, 1, Keys.Encode(key)));
         Run(_delete);
     }
 

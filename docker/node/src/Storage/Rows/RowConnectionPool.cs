@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Elastickv.Node.Storage.Rows;
 
 /// <summary>Idle read connections. A thread takes one for each read; more are opened when all are busy, and a limited number kept.</summary>
-internal sealed class RowConnectionPool(string path) : IDisposable
+internal sealed class RowConnectionPool(string path, KeyFormat keys) : IDisposable
 {
     private const int KeptIdle = 32;
 
@@ -13,7 +13,7 @@ internal sealed class RowConnectionPool(string path) : IDisposable
     public RowConnection Rent()
     {
         ObjectDisposedException.ThrowIf(_closed, this);
-        return _idle.TryTake(out var connection) ? connection : RowConnection.Open(path, writer: false);
+        return _idle.TryTake(out var connection) ? connection : RowConnection.Open(path, writer: false, keys);
     }
 
     public void Return(RowConnection connection)

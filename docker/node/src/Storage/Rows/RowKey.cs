@@ -25,8 +25,10 @@ public static class RowKey
     /// Checks whether a key can belong to an MVCC version. It must have room for a timestamp and lack the <c>_meta_</c>
     /// and <c>!encryption|</c> prefixes.
     /// </summary>
-    public static bool IsVersion(ReadOnlySpan<byte> rowKey) =>
-        rowKey.Length >= SuffixSize && !rowKey.StartsWith("_meta_"u8) && !rowKey.StartsWith("!encryption|"u8);
+    public static bool IsVersion(ReadOnlySpan<byte> rowKey) => rowKey.Length >= SuffixSize && !IsMetadata(rowKey);
+
+    internal static bool IsMetadata(ReadOnlySpan<byte> rowKey) =>
+        rowKey.StartsWith("_meta_"u8) || rowKey.StartsWith("!encryption|"u8);
 
     public static ReadOnlySpan<byte> UserKey(ReadOnlySpan<byte> rowKey) => rowKey[..^SuffixSize];
 

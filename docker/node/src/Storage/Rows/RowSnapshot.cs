@@ -28,6 +28,8 @@ public sealed class RowSnapshot : IRowReader, IDisposable
 
     public ulong GreatestTimestamp => _bound.Value;
 
+    public KeyFormat Keys => Connection.Keys;
+
     private RowConnection Connection => _connection ?? throw new ObjectDisposedException(nameof(RowSnapshot));
 
     public byte[]? Get(ReadOnlySpan<byte> key) => Connection.Get(key);

@@ -35,12 +35,12 @@ public sealed class RowStore : IRowReader, IDisposable
         try
         {
             var path = Path.Combine(directory, FileName);
-            var writer = RowConnection.Open(path, writer: true);
+            var writer = RowConnection.Open(path, writer: true, FormatMarker.Read(directory));
             PosixFile.SyncDirectory(directory);
 
             // A store in which nothing is written is left as it was found: a node that refuses to start changes no file.
             writer.SetCheckpointOnClose(false);
-            return new RowStore(directoryLock, writer, new RowConnectionPool(path));
+            return new RowStore(directoryLock, writer, new RowConnectionPool(path, writer.Keys));
         }
         catch
         {
@@ -55,6 +55,8 @@ public sealed class RowStore : IRowReader, IDisposable
     public ulong LastCommitTimestamp => MetaRows.Read(this, MetaRows.LastCommitTimestamp);
 
     public ulong GreatestTimestamp => _bound.Value;
+
+    public KeyFormat Keys => _writer.Keys;
 
     internal string Folder => Path.GetDirectoryName(_lock.Name)!;
 

@@ -71,7 +71,7 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
                 ResetEpochs(cipher, index, BootstrapEntry.Decode(payload.Span), batch);
             if (!IsOvertakenCutover(payload.Span, batch))
                 return apply(index, payload, batch);
-            batch.SetEncryptionAppliedIndex(index);
+            SidecarRow.Write(batch, index, cipher.Sidecar);
             return null;
         };
 
