@@ -13,6 +13,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -58,7 +59,7 @@ internal static partial class StopProofs
         if (node.Recovery?.Time < (edit?.Time ?? long.MaxValue))
             return false;
         var (file, snapshot) = edit?.Data is SidecarKept kept
-            ? (DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(kept.Content)), kept.Snapshot)
+            ? (DiskFile.Of(DataPaths.Sidecar, Encoding.UTF8.GetBytes(kept.Content)), kept.Snapshot)
             : node.FindDisk(node.Groups.DefaultRun) is { } disk
                 ? (SidecarFile.Of(disk), DiskWalk.Entries(disk, new AuditNotes(), _ => { }).NewestSnapshot)
                 : default;
@@ -100,8 +101,8 @@ internal static partial class StopProofs
     }
 
     private static bool? HasStoreAside(StoppedNode node) => node.FindDisk(node.Groups.DefaultRun)?.Files is { } files
-        ? files.Any(file => file.Path.Contains("/fsm.db-restore-backup-", StringComparison.Ordinal))
-            && !files.Any(file => file.Path.Contains("/fsm.db/", StringComparison.Ordinal))
+        ? files.Any(file => file.Path.Contains($"/{DataPaths.ReplacedStore}", StringComparison.Ordinal))
+            && !files.Any(file => file.Path.Contains($"/{DataPaths.Store}/", StringComparison.Ordinal))
         : null;
 
     private static bool? HasEmptyLog(StoppedNode node)
@@ -174,7 +175,7 @@ internal static partial class StopProofs
         if (node.FindDisk(group) is not { } disk)
             return null;
         var log = new WalLog(disk);
-        if (!DiskWalk.Guard(disk, new AuditNotes(), "wal", () => _ = log.Entries().Count()))
+        if (!DiskWalk.Guard(disk, new AuditNotes(), DataPaths.Wal, () => _ = log.Entries().Count()))
             return null;
         var isWhole = log.Files.Any(file => file.Name.StartsWith("0000000000000000-", StringComparison.Ordinal));
         return log.HasSnapshotAboveCommit ? true : isWhole || !node.RanBefore(disk) ? false : null;

@@ -3,6 +3,7 @@ using System.IO.Enumeration;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -51,7 +52,8 @@ internal static class TriggerEvents
             TriggerEvent.Elected => timeline
                 .Where(entry => !entry.Nodes.IsEmpty
                     && entry.Data is GroupLeaderSeen or RaftObserved { Change: RaftChange.LeaderElected })
-                .Where(entry => trigger.HasName(entry.Data is GroupLeaderSeen seen ? $"group-{seen.Group}" : ""))
+                .Where(entry =>
+                    trigger.HasName(entry.Data is GroupLeaderSeen seen ? $"{DataPaths.GroupPrefix}{seen.Group}" : ""))
                 .Select(At),
             _ => evidence.Attempts
                 .Where(attempt => attempt.Node is not null && attempt.Request.Commands.Any(trigger.HasName))

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
@@ -76,9 +77,10 @@ internal sealed class CompactionChecker(ulong snapshotCount, ulong retained) : I
     /// </summary>
     private static Finding? FindObsoleteSnapshots(DiskImage image)
     {
-        var valid = Indexed(image, Place.Other, ".snap");
+        var valid = Indexed(image, Place.Other, DataPaths.TokenExtension);
         var newest = valid.Select(snapshot => snapshot.Index).DefaultIfEmpty().Max();
-        var kept = Indexed(image, Place.Snapshots, ".fsm").Where(data => data.Index <= newest).Concat(valid)
+        var kept = Indexed(image, Place.Snapshots, DataPaths.SnapshotExtension).Where(data => data.Index <= newest)
+            .Concat(valid)
             .GroupBy(snapshot => Path.GetDirectoryName(snapshot.File.Path), StringComparer.Ordinal)
             .FirstOrDefault(folder => folder.Skip(MaxSnapshots).Any());
         if (kept is null)
@@ -115,8 +117,9 @@ internal sealed class CompactionChecker(ulong snapshotCount, ulong retained) : I
     /// </summary>
     private Finding? FindObsoleteSegments(DiskImage image)
     {
-        var segments = Indexed(image, Place.RaftLog, ".wal");
-        var oldest = Indexed(image, Place.Snapshots, ".fsm").Select(snapshot => snapshot.Index).DefaultIfEmpty().Min();
+        var segments = Indexed(image, Place.RaftLog, DataPaths.SegmentExtension);
+        var oldest = Indexed(image, Place.Snapshots, DataPaths.SnapshotExtension).Select(snapshot => snapshot.Index)
+            .DefaultIfEmpty().Min();
         var obsolete = segments.Skip(1).Count(next => next.Index + retained < oldest);
         if (obsolete <= SpareSegments)
             return null;

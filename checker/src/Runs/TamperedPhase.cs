@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
@@ -20,7 +21,7 @@ internal static class TamperedPhase
             .LastOrDefault(data => data is SidecarKept or NodeStarted { Result: StartResult.Ready });
         if (kept is not SidecarKept { Content: var content })
             return null;
-        return SidecarReader.Read(DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(content)), out _) switch
+        return SidecarReader.Read(DiskFile.Of(DataPaths.Sidecar, Encoding.UTF8.GetBytes(content)), out _) switch
         {
             { RaftCutover: 0 } => FindingFact.BeforeRaftCutover,
             { } sidecar when EndsWithStorageRotation(run, sidecar) => FindingFact.EncryptedStorageRotation,

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
@@ -48,7 +49,8 @@ internal sealed partial record DataFile(string Path, long Length)
         select new DataFile(System.IO.Path.GetRelativePath(folder, path), file.Length);
 
     [GeneratedRegex(
-        @"^[^/]+/(group-1/)?snap/[0-9a-f]{16}-(?<index>[0-9a-f]{16})\.snap\z",
+        $"^[^/]+/({DataPaths.GroupPrefix}1/)?{DataPaths.Tokens}/"
+            + $@"[0-9a-f]{{16}}-(?<index>[0-9a-f]{{16}})\{DataPaths.TokenExtension}\z",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex SnapshotName();

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
+
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
@@ -6,8 +8,6 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </summary>
 internal static class DefectConfirmation
 {
-    public const string Variable = "ELASTICKV_DEFECT";
-
     private const string Mark = "planted defects: ";
     private const int TailLines = 500;
 
@@ -36,7 +36,7 @@ internal static class DefectConfirmation
             if (!isConfirmed)
             {
                 throw new ClusterException(
-                    $"the node has no --defect flag and does not confirm {Variable} in its log: "
+                    $"the node has no --defect flag and does not confirm {Variables.Defect} in its log: "
                     + $"it cannot run with --defect {defect}");
             }
         }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
@@ -18,8 +19,6 @@ internal sealed record NodeTuning
     /// The assumed snapshot interval and log retention, in entries. No known build has a larger default.
     /// </summary>
     private const ulong DefaultEntries = 10_000;
-    private const string SnapshotCountVariable = "ELASTICKV_RAFT_SNAPSHOT_COUNT";
-    private const string CatchUpVariable = "ELASTICKV_RAFT_CATCH_UP_ENTRIES";
 
     public static readonly NodeTuning Default = new();
 
@@ -78,21 +77,21 @@ internal sealed record NodeTuning
     internal string FilesFolder { get; init; } = "";
 
     /// <summary>How many entries lie between two snapshots, with the user's variables taken into account.</summary>
-    internal ulong EntriesPerSnapshot => Entries(SnapshotCountVariable);
+    internal ulong EntriesPerSnapshot => Entries(Variables.SnapshotCount);
 
     /// <summary>The maximum number of log entries retained before a snapshot.</summary>
-    internal ulong RetainedEntries => Entries(CatchUpVariable);
+    internal ulong RetainedEntries => Entries(Variables.CatchUpEntries);
 
     internal IEnumerable<NodeOptions> OptionsOf(string node) =>
         Optional.Where(options => options.Nodes.IsEmpty || options.Nodes.Contains(node));
 
-    internal ImmutableDictionary<string, string> Variables()
+    internal ImmutableDictionary<string, string> ListVariables()
     {
         var variables = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        Add(SnapshotCountVariable, SnapshotCount);
-        Add(CatchUpVariable, CatchUpEntries);
-        Add("ELASTICKV_RAFT_ELECTION_MS", ElectionTimeout?.TotalMilliseconds);
-        Add("ELASTICKV_RAFT_HEARTBEAT_MS", ElectionTimeout?.TotalMilliseconds / HeartbeatsPerElection);
+        Add(Variables.SnapshotCount, SnapshotCount);
+        Add(Variables.CatchUpEntries, CatchUpEntries);
+        Add(Variables.ElectionTimeout, ElectionTimeout?.TotalMilliseconds);
+        Add(Variables.Heartbeat, ElectionTimeout?.TotalMilliseconds / HeartbeatsPerElection);
         return variables.ToImmutable().SetItems(ExtraVariables);
 
         void Add(string name, double? value)
@@ -103,7 +102,8 @@ internal sealed record NodeTuning
     }
 
     private ulong Entries(string variable) =>
-        uint.TryParse(Variables().GetValueOrDefault(variable), CultureInfo.InvariantCulture, out var count) && count > 0
+        uint.TryParse(ListVariables().GetValueOrDefault(variable), CultureInfo.InvariantCulture, out var count)
+            && count > 0
             ? count
             : DefaultEntries;
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
@@ -7,18 +8,9 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <summary>A deviation from a node's normal start configuration, such as an operator error.</summary>
 internal sealed record StartChange
 {
-    /// <summary>
-    /// The flag that makes a node join as a learner. elastickv requires it together with <see cref="Members"/>.
-    /// </summary>
-    internal const string LearnerFlag = "raftJoinAsLearner";
+    internal const string KeysFolder = "<keys>";
 
-    internal const string RotateFlag = "encryption-rotate-on-startup";
-
-    internal const string KeysFolder = "<keys>", SidecarFlag = "encryptionSidecarPath";
-
-    private const string BootstrapFlag = "--raftBootstrap";
-    private const string BootstrapMembersFlag = "--raftBootstrapMembers";
-    private const string Members = "--raftJoinMembers";
+    private const string BootstrapFlag = $"--{Flags.Bootstrap}";
 
     /// <summary>The names, without dashes, of flags to omit along with their values.</summary>
     public ImmutableArray<string> Without { get; init; } = [];
@@ -116,23 +108,23 @@ internal sealed record StartChange
             if (argument.StartsWith('-'))
                 isLeftOut = Without.Contains(argument.TrimStart('-')) || (Joins && argument == BootstrapFlag);
             if (Joins && hasLearnerFlag && argument == BootstrapFlag)
-                changed.Add($"--{LearnerFlag}");
+                changed.Add($"--{Flags.JoinAsLearner}");
             if (!isLeftOut)
-                changed.Add(Joins && argument == BootstrapMembersFlag ? Members : argument);
+                changed.Add(Joins && argument == $"--{Flags.BootstrapMembers}" ? $"--{Flags.JoinMembers}" : argument);
         }
 
         changed.AddRange(Arguments);
         if (Assignment?.Split('=', 2) is [var name, var text])
         {
             var value = text.Replace("*", FindUsual(name), StringComparison.Ordinal)
-                .Replace(KeysFolder, Path.GetDirectoryName(FindUsual(SidecarFlag)), StringComparison.Ordinal);
+                .Replace(KeysFolder, Path.GetDirectoryName(FindUsual(Flags.SidecarPath)), StringComparison.Ordinal);
             changed.Add($"--{name}={value}");
         }
 
         if (RotatesOnStartup)
-            changed.Add($"--{RotateFlag}");
+            changed.Add($"--{Flags.RotateOnStartup}");
         if (KillAtStep is { } step)
-            changed.AddRange($"--{NodeCommandLine.KillFlag}", step.ToString(CultureInfo.InvariantCulture));
+            changed.AddRange($"--{Flags.KillAtStep}", step.ToString(CultureInfo.InvariantCulture));
         return changed.ToImmutable();
 
         string? FindUsual(string flag) => arguments.SkipWhile(word => word != $"--{flag}").Skip(1)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -20,12 +21,12 @@ internal sealed record DroppedFlags : MisstartFault
 
     private static readonly ImmutableSortedDictionary<string, ImmutableArray<string>> OmittedFlags = new Dictionary<string, ImmutableArray<string>>
     {
-        ["without --encryption-enabled"] = [EncryptionFlags.Enabled],
-        ["without --encryptionSidecarPath"] = [EncryptionFlags.Path],
-        ["without --kekFile"] = [EncryptionFlags.Kek],
-        ["without both flags"] = [EncryptionFlags.Enabled, EncryptionFlags.Path],
-        [OnlyPath] = [EncryptionFlags.Enabled, EncryptionFlags.Kek],
-        [OnlyEnabled] = [EncryptionFlags.Path, EncryptionFlags.Kek],
+        ["without --encryption-enabled"] = [Flags.Enabled],
+        ["without --encryptionSidecarPath"] = [Flags.SidecarPath],
+        ["without --kekFile"] = [Flags.KekFile],
+        ["without both flags"] = [Flags.Enabled, Flags.SidecarPath],
+        [OnlyPath] = [Flags.Enabled, Flags.KekFile],
+        [OnlyEnabled] = [Flags.SidecarPath, Flags.KekFile],
         [All] = EncryptionFlags.All,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 

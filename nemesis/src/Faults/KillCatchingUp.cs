@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
@@ -107,5 +108,6 @@ internal sealed record KillCatchingUp : PartitionFault
 
     private static async Task<long> MeasureStoreAsync(INode node, CancellationToken cancellationToken) =>
         (await node.ListDataFilesAsync(cancellationToken))
-            .Where(file => file.Path.Contains("/fsm.db/", StringComparison.Ordinal)).Sum(file => file.Length);
+            .Where(file => file.Path.Contains($"/{DataPaths.Store}/", StringComparison.Ordinal))
+            .Sum(file => file.Length);
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
@@ -11,7 +12,8 @@ internal static class SidecarKeys
     /// <summary>Reads and parses a node's sidecar. Returns null if it is missing or invalid.</summary>
     public static async Task<Sidecar?> ReadAsync(INode node, CancellationToken cancellationToken) =>
         await node.ReadSidecarAsync(cancellationToken) is { } content
-            ? SidecarReader.Read(new DiskFile(SidecarReader.FileName, content.Length, () => new MemoryStream(content)), out _)
+            ? SidecarReader.Read(
+                new DiskFile(DataPaths.Sidecar, content.Length, () => new MemoryStream(content)), out _)
             : null;
 
     /// <summary>Checks whether the KEK unwraps none of the sidecar's keys.</summary>

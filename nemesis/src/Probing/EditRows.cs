@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Disks;
@@ -14,7 +15,8 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <summary>Tests that an envelope is bound to its key, version and header (spec §2.4, §2.7).</summary>
 internal sealed record EditRows : SpoiltDiskFault
 {
-    private const string Older = "version 1", Newer = "version 2", RowPrefix = "!redis|str|" + RedisProbes.Prefix;
+    private const string Older = "version 1", Newer = "version 2";
+    private const string RowPrefix = RowNames.RedisString + RedisProbes.Prefix;
 
     /// <summary>
     /// The key of the unedited control row. It is very long, to test that the AAD covers the whole key.

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Nemesis.Keys;
@@ -13,7 +13,6 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <summary>Tests compression and the per-key write budget, if the build supports them.</summary>
 internal sealed record OptionalFeatures : ProbeFault
 {
-    private const string CompressFlag = "encryption-compress", BudgetFlag = Feature.BudgetFlag;
     private const int Budget = 300;
 
     internal override FaultDescription Description => new()
@@ -30,7 +29,7 @@ internal sealed record OptionalFeatures : ProbeFault
     protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(async () =>
     {
         var (scene, _, target, stop) = prober;
-        string[] wanted = [CompressFlag, $"{BudgetFlag}={Budget}"];
+        string[] wanted = [Flags.Compress, $"{Flags.WriteBudget}={Budget}"];
         ImmutableArray<string> arguments =
             [.. wanted.Where(flag => scene.Cluster.Flags.Contains(flag.Split('=')[0])).Select(flag => $"--{flag}")];
         await prober.CatchUpAsync();
@@ -39,11 +38,11 @@ internal sealed record OptionalFeatures : ProbeFault
             if (!arguments.IsEmpty)
                 await ChangedStart.RestartAsync(scene, target, new StartChange { Arguments = arguments }, stop);
             await CompressAsync(prober);
-            if (scene.Cluster.Flags.Contains(BudgetFlag))
+            if (scene.Cluster.Flags.Contains(Flags.WriteBudget))
                 prober.Record(target, Probes.WriteBudget, await SpendBudgetAsync(prober));
             else
                 prober.RecordUnsupported(
-                    Probes.WriteBudget, $"the node has no --{BudgetFlag} to bring it within reach");
+                    Probes.WriteBudget, $"the node has no --{Flags.WriteBudget} to bring it within reach");
         }
         finally
         {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -33,14 +34,14 @@ internal sealed record PartialFlags : FlaglessFault
     /// The comma-separated encryption flags to omit. The KEK flag cannot be omitted alone, since the node would not
     /// start.
     /// </summary>
-    public string Way { get; init => field = Variant.Check(value, Every); } = EncryptionFlags.Enabled;
+    public string Way { get; init => field = Variant.Check(value, Every); } = Flags.Enabled;
 
     public static ImmutableArray<string> Every { get; } =
     [
-        EncryptionFlags.Enabled,
-        EncryptionFlags.Path,
-        $"{EncryptionFlags.Enabled},{EncryptionFlags.Kek}",
-        $"{EncryptionFlags.Enabled},{EncryptionFlags.Path}",
+        Flags.Enabled,
+        Flags.SidecarPath,
+        $"{Flags.Enabled},{Flags.KekFile}",
+        $"{Flags.Enabled},{Flags.SidecarPath}",
         string.Join(',', EncryptionFlags.All),
     ];
 
@@ -70,7 +71,7 @@ internal sealed record PartialFlags : FlaglessFault
             node => new EncryptionAdmin(node.Admin).EnableRaftEnvelopeAsync(self, prober.Timeout, stop),
             node => prober.SendStepAsync(RolloutAction.Bootstrap, node),
         ];
-        var (refusal, capability) = Without.Contains(EncryptionFlags.Path)
+        var (refusal, capability) = Without.Contains(Flags.SidecarPath)
             ? (OperatorProbes.CallWithoutPath, OperatorProbes.CapabilityWithoutPath)
             : (Probes.PartialFlags, Probes.Capability);
         foreach (var call in calls)

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -19,7 +20,7 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal sealed record TrialStarts : ProbeFault
 {
-    private const string RaftCutover = "raft_envelope_cutover_index", KekVariable = "ELASTICKV_KEK_BASE64";
+    private const string RaftCutover = "raft_envelope_cutover_index";
 
     internal override FaultDescription Description => new()
     {
@@ -90,13 +91,13 @@ internal sealed record TrialStarts : ProbeFault
 
         private static StartChange WithVariable(ReadOnlyMemory<byte> kek) => new()
         {
-            Without = [EncryptionFlags.Kek],
-            TrialVariables = [KeyValuePair.Create(KekVariable, Convert.ToBase64String(kek.Span))],
+            Without = [Flags.KekFile],
+            TrialVariables = [KeyValuePair.Create(Variables.Kek, Convert.ToBase64String(kek.Span))],
         };
 
         private static StartChange WithUri(StartChange change, string uri) => change with
         {
-            Arguments = ["--kekUri", uri],
+            Arguments = [$"--{Flags.KekUri}", uri],
             TrialVariables = [.. change.TrialVariables, .. KeyServiceHost.NoServiceVariables],
         };
 
@@ -123,7 +124,7 @@ internal sealed record TrialStarts : ProbeFault
             var right = await StartAsync(WithVariable(kek));
             if (right.Answer.Contains("no KEK source", StringComparison.Ordinal))
             {
-                prober.RecordUnsupported(Probes.KekInEnvironment, $"the node ignores {KekVariable}");
+                prober.RecordUnsupported(Probes.KekInEnvironment, $"the node ignores {Variables.Kek}");
                 return;
             }
 
@@ -139,7 +140,7 @@ internal sealed record TrialStarts : ProbeFault
             await TryAsync(KekUriProbes.WithFile, WithUri(new StartChange(), WellFormed));
             await TryAsync(KekUriProbes.WithVariable, WithUri(WithVariable(prober.Scene.Cluster.Kek), WellFormed));
             foreach (var (uri, probe) in KekUriProbes.Malformed)
-                await TryAsync(probe, WithUri(new StartChange { Without = [EncryptionFlags.Kek] }, uri));
+                await TryAsync(probe, WithUri(new StartChange { Without = [Flags.KekFile] }, uri));
         }
 
         private Task ForgeAsync(Probe probe, Action<JsonNode> edit) => TryAsync(probe, new StartChange(), edit: edit);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -22,7 +23,6 @@ internal sealed class Soak(TimeSpan length) : Scenario
 
     private const int FaultSeconds = 3;
     private const uint FirstFreeKey = 5;
-    private const string RetentionVariable = "ELASTICKV_MVCC_RETENTION_MS";
     private static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(45);
 
     public Soak()
@@ -53,10 +53,10 @@ internal sealed class Soak(TimeSpan length) : Scenario
         Concurrency = 6,
         SnapshotCount = 2_000,
         ElectionTimeout = null,
-        NodeEnv = length >= DefaultLength || usual.NodeEnv.ContainsKey(RetentionVariable)
+        NodeEnv = length >= DefaultLength || usual.NodeEnv.ContainsKey(Variables.Retention)
             ? usual.NodeEnv
             : usual.NodeEnv.Add(
-                RetentionVariable, (length.TotalMilliseconds / 2).ToString("0", CultureInfo.InvariantCulture)),
+                Variables.Retention, (length.TotalMilliseconds / 2).ToString("0", CultureInfo.InvariantCulture)),
     };
 
     public override void Write(Script script)

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
@@ -13,10 +14,10 @@ internal static class BitFlips
     {
         var ending = part switch
         {
-            "log" => ".wal",
+            "log" => DataPaths.SegmentExtension,
             "peers" => "peers.bin",
-            "snapshot" => ".fsm",
-            "snapshot-meta" => ".snap",
+            "snapshot" => DataPaths.SnapshotExtension,
+            "snapshot-meta" => DataPaths.TokenExtension,
             _ => null,
         };
         if (ending is null || where is not ("start" or "middle" or "end"))

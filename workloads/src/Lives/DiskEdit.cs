@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -26,7 +27,7 @@ internal sealed record DiskEdit(Func<LifeState, Life, LifeState> Apply)
     public bool Touches(DiskFile file) => Path is not null
         ? file.Path == Path || file.Path.StartsWith($"{Path}/", StringComparison.Ordinal)
         : Ending is not null ? $"{file.Path}/".Contains($"{Ending}/", StringComparison.Ordinal)
-        : file.Name != "raft-engine" && Parts.Contains(Places.Of(file.Path) switch
+        : file.Name != DataPaths.Engine && Parts.Contains(Places.Of(file.Path) switch
         {
             Place.Sidecar => "sidecar",
             Place.Store => "store",

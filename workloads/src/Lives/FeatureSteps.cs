@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using static Elastickv.Jepsen.Workloads.Lives.ClusterStep;
 
@@ -48,7 +48,7 @@ internal static class FeatureSteps
         Create(
             "restart budgeted",
             $"restart with a budget of {FeatureStep.Spend.Budget} writes",
-            Start(new() { Arguments = [$"--{Feature.BudgetFlag}={FeatureStep.Spend.Budget}"] })),
+            Start(new() { Arguments = [$"--{Flags.WriteBudget}={FeatureStep.Spend.Budget}"] })),
         Create("spend", "write until the node refuses", new FeatureStep.Spend()),
     ];
 

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
@@ -18,7 +19,8 @@ internal static class FileEdits
     /// <summary>A limit of file sizes that only an oversized sidecar exceeds in a life.</summary>
     public const int SmallFileSize = 1 << 20;
 
-    private const string Folder = "encryption", SidecarPath = $"{Folder}/keys.json", Temporary = $"{SidecarPath}.tmp";
+    private const string Folder = "encryption", SidecarPath = $"{Folder}/{DataPaths.Sidecar}";
+    private const string Temporary = $"{SidecarPath}.tmp";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Deletes parts of the disk, or puts them back from the step that the life names.</summary>
@@ -135,7 +137,13 @@ internal static class FileEdits
     /// <summary>Parses <c>spoil peers|store|snapshot garbage|loop|missing</c>.</summary>
     public static DiskEdit? ParseSpoil(string part, string how)
     {
-        var ending = part switch { "peers" => "peers.bin", "store" => "/fsm.db", "snapshot" => ".fsm", _ => null };
+        var ending = part switch
+        {
+            "peers" => DataPaths.Peers,
+            "store" => $"/{DataPaths.Store}",
+            "snapshot" => DataPaths.SnapshotExtension,
+            _ => null,
+        };
         return ending is null || how is not ("garbage" or "loop" or "missing") ? null : new(Spoil) { Ending = ending };
 
         LifeState Spoil(LifeState state, Life life)
@@ -153,13 +161,13 @@ internal static class FileEdits
     {
         Lacks = old.Keys.CreateByService is null ? old.Lacks : "a KEK file",
         KekFiles = [.. create(other ?? old.Keys.Kek.ToArray())],
-        Assignment = $"kekFile={StartChange.KeysFolder}/other-kek",
+        Assignment = $"{Flags.KekFile}={StartChange.KeysFolder}/other-kek",
         Keys = other is null ? old.Keys : old.Keys with { Kek = other },
         Audit = other is null ? old.Audit : old.Audit with { Keks = old.Audit.Keks.SetItem(0, other) },
     });
 
     private static LifeState Move(LifeState state) =>
-        state with { Assignment = $"{StartChange.SidecarFlag}={StartChange.KeysFolder}/other/keys.json" };
+        state with { Assignment = $"{Flags.SidecarPath}={StartChange.KeysFolder}/other/{DataPaths.Sidecar}" };
 
     private static LifeState Clear(LifeState state) => Put(state, Folder);
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using static Elastickv.Jepsen.Workloads.Lives.ClusterStep;
 
@@ -14,17 +15,17 @@ internal static class GuardSteps
     private static readonly Dictionary<string, StartOption> Options = new(StringComparer.Ordinal)
     {
         ["rotating"] =
-            new("with --encryption-rotate-on-startup", Flags(flags => flags with { RotatesOnStartup = true })),
+            new("with --encryption-rotate-on-startup", Amend(flags => flags with { RotatesOnStartup = true })),
         ["compressing"] =
-            new("with --encryption-compress", Flags(flags => flags with { Arguments = ["--encryption-compress"] })),
-        ["disabled"] = Without("encryption-enabled", "enabled"),
-        ["no-kek"] = Without("kekFile", "kekFile"),
-        ["no-path"] = Without(StartChange.SidecarFlag, "sidecarPath"),
+            new("with --encryption-compress", Amend(flags => flags with { Arguments = [$"--{Flags.Compress}"] })),
+        ["disabled"] = Without(Flags.Enabled, "enabled"),
+        ["no-kek"] = Without(Flags.KekFile, Flags.KekFile),
+        ["no-path"] = Without(Flags.SidecarPath, "sidecarPath"),
         ["groups"] = new("with a second Raft group", start => start with { AddsGroup = true }, true, "wrong-groups"),
-        ["disk-full"] = new("while no file can grow", Flags(flags => flags with { MaxFileSize = 0 }), IsFault: true),
+        ["disk-full"] = new("while no file can grow", Amend(flags => flags with { MaxFileSize = 0 }), IsFault: true),
         ["small-files"] = new(
             "while no file can exceed 1 MB",
-            Flags(flags => flags with { MaxFileSize = FileEdits.SmallFileSize }),
+            Amend(flags => flags with { MaxFileSize = FileEdits.SmallFileSize }),
             IsFault: true),
     };
 
@@ -186,11 +187,11 @@ internal static class GuardSteps
     private static LifeStep Create(string name, string meaning, ClusterStep action, bool isFault = false) =>
         new(name, meaning, action, _ => null) { IsFault = isFault, ComparesLeftovers = true };
 
-    private static Func<Restart, Restart> Flags(Func<StartChange, StartChange> change) =>
+    private static Func<Restart, Restart> Amend(Func<StartChange, StartChange> change) =>
         start => start with { Change = change(start.Change) };
 
     private static StartOption Without(string flag, string word) => new(
-        $"without --{flag}", Flags(flags => flags with { Without = flags.Without.Add(flag) }), true, $"without {word}");
+        $"without --{flag}", Amend(flags => flags with { Without = flags.Without.Add(flag) }), true, $"without {word}");
 
     private sealed record StartOption(
         string Meaning, Func<Restart, Restart> Apply, bool IsFault = false, string? TriggerName = null);

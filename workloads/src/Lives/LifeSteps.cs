@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -15,11 +16,11 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// </remarks>
 internal static class LifeSteps
 {
-    private static readonly Dictionary<string, string> Flags = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> FlagsByWord = new(StringComparer.Ordinal)
     {
-        ["enabled"] = "encryption-enabled",
-        ["kekFile"] = "kekFile",
-        ["sidecarPath"] = "encryptionSidecarPath",
+        ["enabled"] = Flags.Enabled,
+        [Flags.KekFile] = Flags.KekFile,
+        ["sidecarPath"] = Flags.SidecarPath,
     };
 
     private static readonly Restart Usual = new(new StartChange());
@@ -129,13 +130,13 @@ internal static class LifeSteps
 
     private static IEnumerable<LifeStep> ListFaults()
     {
-        var (wrongKek, noSidecar) = (new Restart(new() { Assignment = "kekFile=*-next" }), Lose(["sidecar"]));
+        var (wrongKek, noSidecar) = (new Restart(new() { Assignment = $"{Flags.KekFile}=*-next" }), Lose(["sidecar"]));
         yield return Damage("restart wrong-kek", "restart with another KEK", wrongKek, Strike);
         yield return Damage(
             "restart wrong-groups", "restart with a second Raft group", Usual with { AddsGroup = true }, Strike);
         yield return Drop(
             "delete sidecar", "delete the sidecar, and restart", noSidecar, ["enabled"], life => Strike(life) + 1);
-        foreach (var flags in ListSubsets([.. Flags.Keys]))
+        foreach (var flags in ListSubsets([.. FlagsByWord.Keys]))
         {
             yield return Drop("restart", "restart", Usual, flags, life => life is { IsPair: true, HasKeys: false }
                 ? (flags is ["enabled"] or [_, _, _] ? 0 : 1)
@@ -202,7 +203,7 @@ internal static class LifeSteps
 
     private static LifeStep Drop(string name, string meaning, Restart start, string[] flags, Func<Life, int?> rank)
     {
-        var names = flags.Select(flag => Flags[flag]).ToImmutableArray();
+        var names = flags.Select(flag => FlagsByWord[flag]).ToImmutableArray();
         return Damage(
             $"{name} without {string.Join('+', flags)}",
             $"{meaning} without --{string.Join(", --", names)}",

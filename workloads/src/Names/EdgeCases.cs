@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.Names;
@@ -16,12 +17,8 @@ internal static class EdgeCases
     /// </summary>
     public static ImmutableArray<byte[]> Prefixes { get; } = Encode("1", "10", "100", "2");
 
-    /// <summary>
-    /// elastickv's internal key prefixes for user data. Those of routes, locks and the registry are omitted, since
-    /// writing to them can destroy a cluster.
-    /// </summary>
-    public static ImmutableArray<byte[]> InternalPrefixes { get; } = Encode(
-        "!redis|str|", "!redis|ttl|", "!redis|hll|", "!lst|meta|", "!hs|fld|", "!st|mem|", "!zs|scr|", "!stream|meta|");
+    /// <inheritdoc cref="RowNames.RedisPrefixes"/>
+    public static ImmutableArray<byte[]> InternalPrefixes { get; } = Encode([.. RowNames.RedisPrefixes]);
 
     /// <summary>
     /// Edge-case key, field and member names: empty, with separators or wildcards, or with bytes that resemble a

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -46,7 +47,7 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
             .Concat(route.Setting?.Env.AsEnumerable() ?? []).Select(one => $"--node-env={one.Key}={one.Value}")
             .Concat(route.Setting is { Args.IsEmpty: false } row ? [$"--setting={row.Name}"] : []).ToList();
         var arguments = (settings?.Tuning.ExtraArguments ?? [])
-            .Concat(route.Ranges is null ? [] : [$"--shardRanges={route.Ranges}"]);
+            .Concat(route.Ranges is null ? [] : [$"--{Flags.ShardRanges}={route.Ranges}"]);
 
         // In the other protocols, the masks also decide which message ${reply:…} means.
         var masks =

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
@@ -9,9 +10,6 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <param name="Description">The phrase appended to reported differences.</param>
 internal sealed record Route(string Name, int Nodes, int Groups, string Description)
 {
-    private const string RedisRows = "!hs:!ht=2,!ht:!lst=1,!lst:!lsu=2,!lsu:!redis=1,!redis:!redit=2,!redit:!st=1,"
-        + "!st:!su=2,!su:!zs=1,!zs:!zt=2";
-
     public static readonly Route Direct = new("direct", 1, 1, "");
     public static readonly Route Follower = new("follower", 2, 1, " through a follower");
     public static readonly Route TwoGroups = new("two-groups", 1, 2, " at the leader of two groups");
@@ -27,7 +25,7 @@ internal sealed record Route(string Name, int Nodes, int Groups, string Descript
         // elastickv places the rows of most collections by their prefix, and not by their key.
         Ranges = ShardLayout.Ranges(2)
             .Replace(",t:u=1,u:v=2,", ",t:u=2,u:v=1,", StringComparison.Ordinal)
-            .Replace(",!de:a=1,", $",!de:!hs=1,{RedisRows},!zt:a=1,", StringComparison.Ordinal),
+            .Replace(",!de:a=1,", $",!de:!hs=1,{RowNames.RedisRanges},!zt:a=1,", StringComparison.Ordinal),
     };
 
     /// <summary>The value of <c>--shardRanges</c>; null for the usual one.</summary>

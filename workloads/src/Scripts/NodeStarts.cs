@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -149,10 +150,14 @@ internal sealed class NodeStarts(StepContext step)
         // The second group borrows the port of SQS.
         return !start.AddsGroup ? flags : flags with
         {
-            Without = ["raftBootstrapMembers", "raftSqsMap"],
-            Arguments = [$"--raftGroups=1={own.Raft},2={own.Sqs}", "--shardRanges=:s=1,s:=2", "--sqsAddress="],
+            Without = [Flags.BootstrapMembers, Flags.SqsMap],
+            Arguments =
+                [
+                    $"--{Flags.Groups}=1={own.Raft},2={own.Sqs}", $"--{Flags.ShardRanges}=:s=1,s:=2",
+                    $"--{Flags.SqsAddress}=",
+                ],
         };
 
-        static string ForService(string flag) => flag == "kekFile" ? "kekUri" : flag;
+        static string ForService(string flag) => flag == Flags.KekFile ? Flags.KekUri : flag;
     }
 }

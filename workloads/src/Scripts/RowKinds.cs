@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -64,7 +65,7 @@ internal sealed partial class RowKinds(int depth)
             [Put($"{own}name-empty.", "")],
             Scan(own),
             $"{Value("a")}{Value("b")}{large}{Value("e")}{Value("f")}name-empty.");
-        foreach (var prefix in (string[])["!encryption|writers|", "!encryption|rewrite|cursor|", "_meta_"])
+        foreach (var prefix in (string[])[RowNames.Registry, RowNames.RewriteCursor, RowNames.Metadata])
         {
             var start = $"{prefix}client.{depth}.";
             yield return new($"a raw key in {prefix}", [Put($"{start}a", Value("g"))], Get($"{start}a"), Value("g"));

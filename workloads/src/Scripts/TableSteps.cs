@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -12,9 +13,6 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// <param name="folder">The cluster's folder, which replies do not show.</param>
 internal sealed class TableSteps(ScriptedCluster cluster, LifeRunner runner, string folder)
 {
-    /// <summary>The flag that makes elastickv offer its read-only <c>Admin</c> service without a token.</summary>
-    private const string AdminFlag = "adminInsecureNoAuth";
-
     public const string Done = "done";
 
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(40), HaltTimeout = TimeSpan.FromSeconds(15);
@@ -37,10 +35,10 @@ internal sealed class TableSteps(ScriptedCluster cluster, LifeRunner runner, str
     public async Task FoundAsync(StepContext step)
     {
         var (nodes, stop) = (cluster.Nodes, step.Stop);
-        if (cluster.Cluster.Flags.Contains(AdminFlag)
-            && !runner.Tuning.ExtraArguments.Any(word => word.Contains("-adminTokenFile", StringComparison.Ordinal)))
+        if (cluster.Cluster.Flags.Contains(Flags.AdminWithoutToken)
+            && !runner.Tuning.ExtraArguments.Any(word => word.Contains(Flags.AdminTokenFile, StringComparison.Ordinal)))
         {
-            Usual = new() { Arguments = [$"--{AdminFlag}"] };
+            Usual = new() { Arguments = [$"--{Flags.AdminWithoutToken}"] };
             await Task.WhenAll(nodes.Select(node => node.AmendStartAsync(Usual, stop)));
         }
 

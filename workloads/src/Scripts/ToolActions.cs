@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Features;
@@ -17,7 +18,7 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// </summary>
 internal sealed class ToolActions(StepContext step)
 {
-    private const string SidecarPath = "encryption/keys.json";
+    private const string SidecarPath = $"encryption/{DataPaths.Sidecar}";
 
     private NodeAbilities Build => step.Cluster.Abilities;
 

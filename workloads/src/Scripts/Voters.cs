@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Links;
@@ -12,8 +13,6 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// </summary>
 internal sealed class Voters(StepContext step)
 {
-    private const string TokenFlag = "s3BlobPeerTokenFile";
-
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100), Launch = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(30);
 
@@ -135,7 +134,7 @@ internal sealed class Voters(StepContext step)
 
     private async Task<string[]> ListTokenFlagsAsync()
     {
-        if (!step.Cluster.Flags.Contains(TokenFlag) || step.Subject.LocalSidecar is null)
+        if (!step.Cluster.Flags.Contains(Flags.BlobTokenFile) || step.Subject.LocalSidecar is null)
             return [];
         var path = Path.GetFullPath(Path.Combine(step.Table.Folder, "blob-token"));
         if (!File.Exists(path))
@@ -144,6 +143,6 @@ internal sealed class Voters(StepContext step)
             File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         }
 
-        return [$"--{TokenFlag}={path}"];
+        return [$"--{Flags.BlobTokenFile}={path}"];
     }
 }

@@ -1,5 +1,7 @@
+using System.Text;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Workloads.Tampering;
@@ -28,7 +30,7 @@ internal static class Forgeries
 
     /// <summary>Returns the key and the value of a row of the writer registry.</summary>
     public static (byte[] Key, byte[] Value) CreateRegistryRow(uint key, ulong node, ushort lastEpoch) => (
-        [.. "!encryption|writers|"u8, .. Number(key, 4), (byte)'|', .. Number(node, 2)],
+        [.. Encoding.ASCII.GetBytes(RowNames.Registry), .. Number(key, 4), (byte)'|', .. Number(node, 2)],
         [.. Number(node, 8), 0, 0, .. Number(lastEpoch, 2)]);
 
     /// <summary>Encrypts a value as node 0 would, so that the nonce is no real node's.</summary>

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -104,7 +105,7 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
 
     private async Task<List<int>> ListFixedAsync(RequestFile file, List<RequestRow> rows, CancellationToken stop)
     {
-        const string Flag = "--shardRanges=";
+        const string Flag = $"--{Flags.ShardRanges}=";
         var route = file.Route with
         {
             Groups = file.Groups ?? file.Route.Groups,

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
@@ -8,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Audits;
 /// <summary>Recognizes the disks of a cluster that was restored from a snapshot, and so has a log of its own.</summary>
 internal static class RestoredClusters
 {
-    private const string FirstSegment = "0000000000000000-0000000000000000.wal";
+    private const string FirstSegment = $"0000000000000000-0000000000000000{DataPaths.SegmentExtension}";
     private const int ComparedEntries = 256;
 
     /// <summary>For each disk, the index of the snapshot that its cluster was restored from, or 0.</summary>
@@ -34,7 +35,7 @@ internal static class RestoredClusters
         if (log.Files is not [{ Name: FirstSegment }, ..])
             return 0;
         WalEntry? entry = null;
-        DiskWalk.Guard(image, new AuditNotes(), "wal", () => entry = log.Entries().FirstOrDefault());
+        DiskWalk.Guard(image, new AuditNotes(), DataPaths.Wal, () => entry = log.Entries().FirstOrDefault());
         if (log.FirstSnapshot <= 1 || first is not { Vote: 0 } founding || founding.Commit != log.FirstSnapshot)
             return 0;
         return entry?.Term > founding.Term ? log.FirstSnapshot : 0;

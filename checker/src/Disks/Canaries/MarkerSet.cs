@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
@@ -105,7 +106,8 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
     private static IEnumerable<DiskFile> Sidecars(DiskImage image)
     {
         var own = SidecarFile.Of(image);
-        return image.Files.Where(file => file == own || string.Equals(file.Name, SidecarReader.FileName, StringComparison.Ordinal));
+        return image.Files.Where(file => file == own
+            || string.Equals(file.Name, DataPaths.Sidecar, StringComparison.Ordinal));
     }
 
     private sealed class ByContent : IEqualityComparer<ReadOnlyMemory<byte>>

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
@@ -26,7 +27,7 @@ internal sealed class KeyHistory
         {
             if (((data as KeysListed)?.Content ?? (data as SidecarKept)?.Content) is { } content)
             {
-                var file = DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(content));
+                var file = DiskFile.Of(DataPaths.Sidecar, Encoding.UTF8.GetBytes(content));
                 Wraps.UnionWith(WrappedKey.In(SidecarReader.Read(file, out _)));
             }
 

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
@@ -77,10 +78,12 @@ internal sealed class NodeIdentities
         foreach (var file in image.Files)
         {
             var parts = file.Path.Split('/');
-            var wal = Array.IndexOf(parts, "wal");
+            var wal = Array.IndexOf(parts, DataPaths.Wal);
             if (wal < 1)
                 continue;
-            return parts[wal - 1].StartsWith("group-", StringComparison.Ordinal) && wal > 1 ? parts[wal - 2] : parts[wal - 1];
+            return parts[wal - 1].StartsWith(DataPaths.GroupPrefix, StringComparison.Ordinal) && wal > 1
+                ? parts[wal - 2]
+                : parts[wal - 1];
         }
 
         return null;

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
@@ -20,7 +21,7 @@ internal sealed class ReplicaProgress
         _image = image;
         _stored = new Lazy<ulong>(ReadStoreIndex);
         _log = new WalLog(image) { OnState = Take };
-        DiskWalk.Guard(image, new AuditNotes(), "wal", () =>
+        DiskWalk.Guard(image, new AuditNotes(), DataPaths.Wal, () =>
         {
             foreach (var entry in _log.Entries())
                 FirstOfTerm[entry.Term] = Math.Min(entry.Index, FirstOfTerm.GetValueOrDefault(entry.Term, entry.Index));

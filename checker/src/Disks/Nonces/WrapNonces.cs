@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
@@ -32,7 +33,7 @@ internal sealed class WrapNonces(RunRecord run, AuditNotes notes)
         var own = SidecarFile.Of(image);
         foreach (var file in image.Files)
         {
-            var isSidecar = file == own || file.Name.Contains(SidecarReader.FileName, StringComparison.Ordinal);
+            var isSidecar = file == own || file.Name.Contains(DataPaths.Sidecar, StringComparison.Ordinal);
             if (!isSidecar || SidecarReader.Read(file, out _) is not { } sidecar)
                 continue;
             foreach (var (id, key) in sidecar.Keys)

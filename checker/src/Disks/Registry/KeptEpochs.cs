@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
@@ -44,7 +45,7 @@ internal static class KeptEpochs
     {
         if (recorded.Data is not SidecarKept kept)
             yield break;
-        var file = DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(kept.Content));
+        var file = DiskFile.Of(DataPaths.Sidecar, Encoding.UTF8.GetBytes(kept.Content));
         if (SidecarReader.Read(file, out _) is not { ActiveStorage: var active } sidecar
             || !sidecar.Keys.TryGetValue(active, out var key) || key.LocalEpoch > 0)
         {

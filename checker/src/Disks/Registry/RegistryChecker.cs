@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
@@ -148,7 +149,8 @@ internal sealed class RegistryChecker : IChecker
         var survey = new RowSurvey(rows);
         var writers = survey.Registry.Select(RegistryRow.Parse).OfType<RegistryRow>();
         return survey.Meta.AppliedIndex is { } index
-            ? new RegistryState(image, "fsm.db", index, writers.ToDictionary(row => (row.KeyId, row.Node))) { MayBeAhead = true }
+            ? new RegistryState(
+                image, DataPaths.Store, index, writers.ToDictionary(row => (row.KeyId, row.Node))) { MayBeAhead = true }
             : null;
     }
 

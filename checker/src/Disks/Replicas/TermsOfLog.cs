@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
@@ -23,7 +24,7 @@ internal sealed class TermsOfLog
         _log = new WalLog(image) { OnState = Take };
 
         // The envelope checker reports unreadable data.
-        var isRead = DiskWalk.Guard(image, new AuditNotes(), "wal", () =>
+        var isRead = DiskWalk.Guard(image, new AuditNotes(), DataPaths.Wal, () =>
         {
             foreach (var entry in _log.Entries())
                 Take(entry);

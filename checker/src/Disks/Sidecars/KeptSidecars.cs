@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
@@ -25,7 +26,7 @@ internal static class KeptSidecars
     private static IEnumerable<(string Kind, string What, string? Field)> FindFlaws(
         RunRecord run, SidecarKept kept, ExpectedSidecar expected, bool mayRetire)
     {
-        var file = DiskFile.Of(SidecarReader.FileName, Encoding.UTF8.GetBytes(kept.Content));
+        var file = DiskFile.Of(DataPaths.Sidecar, Encoding.UTF8.GetBytes(kept.Content));
         if (SidecarReader.Read(file, out var error) is not { } sidecar)
         {
             if (!SidecarReader.IsOfLaterVersion(file))

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.States;
@@ -17,7 +18,8 @@ internal static class ReplicaStates
                 states.Add(state);
         });
         if (PebbleState.Of(image, notes) is { } rows && new RowSurvey(rows).Meta is { AppliedIndex: { } applied } meta)
-            states.Add(new ReplicaState(image.Node, image.Label, "fsm.db", meta, applied, IsSnapshot: false, () => rows));
+            states.Add(new ReplicaState(
+                image.Node, image.Label, DataPaths.Store, meta, applied, IsSnapshot: false, () => rows));
         return states;
     }
 

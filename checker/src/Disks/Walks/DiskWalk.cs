@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -15,7 +16,7 @@ internal static class DiskWalk
     public static bool Rows(DiskImage image, AuditNotes notes, Action<RowSource> visit)
     {
         var areRead = true;
-        var areFound = Guard(image, notes, "fsm.db", () =>
+        var areFound = Guard(image, notes, DataPaths.Store, () =>
         {
             foreach (var source in RowSources.Of(image))
             {
@@ -35,7 +36,7 @@ internal static class DiskWalk
     {
         var log = new WalLog(image);
         notes.Count("wal-files", log.Files.Count);
-        Guard(image, notes, "wal", () =>
+        Guard(image, notes, DataPaths.Wal, () =>
         {
             foreach (var entry in log.Entries())
                 visit(log, entry);

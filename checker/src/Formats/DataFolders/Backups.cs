@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -26,7 +27,7 @@ internal static class Backups
     /// <exception cref="IOException">The file cannot be read.</exception>
     internal static bool IsSnapshot(DiskFile file) => Places.Of(file.Path) == Place.Other
         && !IsTemporary(file.Name)
-        && (file.Name.EndsWith(".fsm", StringComparison.Ordinal) || SnapshotFile.Begins(file));
+        && (file.Name.EndsWith(DataPaths.SnapshotExtension, StringComparison.Ordinal) || SnapshotFile.Begins(file));
 
     /// <summary>
     /// Checks whether the files are a freshly restored data folder on which no node has started: a snapshot and an
@@ -34,8 +35,8 @@ internal static class Backups
     /// </summary>
     private static bool IsPreparedFolder(IReadOnlyCollection<DiskFile> files)
     {
-        if (files.Any(file => file.Name == "raft-engine" || Places.Of(file.Path) == Place.Store)
-            || !files.Any(file => file.Name == RaftPeers.FileName))
+        if (files.Any(file => file.Name == DataPaths.Engine || Places.Of(file.Path) == Place.Store)
+            || !files.Any(file => file.Name == DataPaths.Peers))
             return false;
         var log = new WalLog(new DiskImage("", "", [.. files]));
         return !log.Entries().Any() && log.Damage.Count == 0

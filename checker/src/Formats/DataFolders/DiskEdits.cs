@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -56,9 +57,9 @@ internal static class DiskEdits
         {
             var index = SnapshotFile.IndexOf(file);
             var bytes = index is null ? [] : Read(file);
-            if (!bytes.AsSpan().StartsWith("EKVTHLC"u8))
+            if (!bytes.AsSpan().StartsWith(Magics.SnapshotHeader))
                 continue;
-            bytes["EKVTHLC".Length] = (byte)version;
+            bytes[Magics.SnapshotHeader.Length] = (byte)version;
             var checksum = Crc32C.Update(0, bytes.AsSpan(..^sizeof(uint)));
             BinaryPrimitives.WriteUInt32BigEndian(bytes.AsSpan(^sizeof(uint)), checksum);
             files[place] = With(file, bytes);
@@ -80,7 +81,7 @@ internal static class DiskEdits
         if (!cursor.TryField(out _) || !cursor.TryField(out var second))
             return file;
         var content = second.Bytes.ToArray();
-        var token = content.AsSpan().IndexOf("EKVT\u0001"u8);
+        var token = content.AsSpan().IndexOf(Magics.SnapshotToken);
         BinaryPrimitives.WriteUInt32BigEndian(content.AsSpan(token + ChecksumInToken), checksum);
         using var renewed = new MemoryStream();
         using var writer = new BinaryWriter(renewed);

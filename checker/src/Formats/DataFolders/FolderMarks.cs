@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -8,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// </summary>
 internal static class FolderMarks
 {
-    private static readonly string[] Names = ["raft-engine", RaftPeers.FileName];
+    private static readonly string[] Names = [DataPaths.Engine, DataPaths.Peers];
 
     /// <summary>Checks whether an image has a marker file, which indicates a whole data folder.</summary>
     public static bool HasAny(DiskImage image) => image.Files.Any(file => Names.Contains(file.Name));

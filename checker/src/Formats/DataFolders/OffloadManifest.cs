@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -23,7 +24,8 @@ internal static class OffloadManifest
             using var stream = file.Open();
             using var json = JsonDocument.Parse(stream);
             return json.RootElement.GetProperty("schema_version").GetInt32() == 1
-                ? $"{json.RootElement.GetProperty("payload").GetProperty("sha256").GetString()}.fsm"
+                ? json.RootElement.GetProperty("payload").GetProperty("sha256").GetString()
+                    + DataPaths.SnapshotExtension
                 : throw new InvalidDataException(Malformed);
         }
         catch (Exception e)

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -19,11 +19,11 @@ internal static class Places
         {
             switch (directory)
             {
-                case "wal" when IsSegment(parts[^1]):
+                case DataPaths.Wal when IsSegment(parts[^1]):
                     return Place.RaftLog;
-                case "fsm.db":
+                case DataPaths.Store:
                     return Place.Store;
-                case "fsm-snap":
+                case DataPaths.Snapshots:
                     return Place.Snapshots;
                 case "encryption":
                     return Place.Sidecar;
@@ -31,7 +31,7 @@ internal static class Places
         }
 
         var name = parts[^1];
-        if (name.StartsWith(SidecarReader.FileName, StringComparison.Ordinal))
+        if (name.StartsWith(DataPaths.Sidecar, StringComparison.Ordinal))
             return Place.Sidecar;
         if (IsInScratchStore(path))
             return Place.Other;
@@ -56,12 +56,13 @@ internal static class Places
     {
         var mark = name.IndexOf(" (deleted", StringComparison.Ordinal);
         var file = mark < 0 ? name : name[..mark];
-        if (file.EndsWith(".wal.broken", StringComparison.Ordinal))
+        if (file.EndsWith($"{DataPaths.SegmentExtension}.broken", StringComparison.Ordinal))
             file = Path.GetFileNameWithoutExtension(file);
         var stem = Path.GetFileNameWithoutExtension(file);
         return Path.GetExtension(file) switch
         {
-            ".wal" => stem.Length == SegmentStem && stem[SegmentStem / 2] == '-' && stem.Count(char.IsAsciiHexDigitLower) == SegmentStem - 1,
+            DataPaths.SegmentExtension => stem.Length == SegmentStem && stem[SegmentStem / 2] == '-'
+                && stem.Count(char.IsAsciiHexDigitLower) == SegmentStem - 1,
             ".tmp" => stem.Length > 0 && stem.All(char.IsAsciiDigit),
             _ => false,
         };
@@ -97,18 +98,18 @@ internal static class Places
 
     /// <summary>Whether a file is in a folder in which a node builds a store, such as <c>fsm.db-sst-ingest-N</c>.</summary>
     internal static bool IsInScratchStore(string path) =>
-        path.Split('/').SkipLast(1).Any(folder => folder.StartsWith("fsm.db-", StringComparison.Ordinal));
+        path.Split('/').SkipLast(1).Any(folder => folder.StartsWith(DataPaths.ScratchStore, StringComparison.Ordinal));
 
     /// <summary>The id of the Raft group in whose folder a file lies; null outside such a folder.</summary>
     internal static ulong? GroupOf(string path)
     {
-        const string FolderPrefix = "group-";
         var parts = path.Split('/');
         for (var i = parts.Length - 2; i >= 0; i--)
         {
-            if (parts[i].StartsWith(FolderPrefix, StringComparison.Ordinal)
+            if (parts[i].StartsWith(DataPaths.GroupPrefix, StringComparison.Ordinal)
                 && ulong.TryParse(
-                    parts[i].AsSpan(FolderPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var id))
+                    parts[i][DataPaths.GroupPrefix.Length..], NumberStyles.None, CultureInfo.InvariantCulture,
+                    out var id))
                 return id;
         }
 

@@ -13,7 +13,6 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// </summary>
 internal static class RaftPeers
 {
-    public const string FileName = "etcd-raft-peers.bin";
     private const uint LearnerVersion = 2;
     private const uint SeedVersion = 3;
     private const int MaximumLength = 1 << 20;
@@ -27,7 +26,7 @@ internal static class RaftPeers
     /// <summary>Returns the members' raft ids, or none if the image has no readable member list.</summary>
     public static ImmutableArray<string> Of(DiskImage image)
     {
-        foreach (var file in image.Files.Where(file => file.Name == FileName && file.Length <= MaximumLength))
+        foreach (var file in image.Files.Where(file => file.Name == DataPaths.Peers && file.Length <= MaximumLength))
         {
             try
             {
@@ -77,7 +76,8 @@ internal static class RaftPeers
     private static bool TryBegin(ref ByteCursor cursor, out uint version)
     {
         version = 0;
-        return cursor.TryTake(4, out var magic) && magic.SequenceEqual("EKVP"u8) && cursor.TryUInt32(out version) && cursor.TryUInt64(out _);
+        return cursor.TryTake(4, out var magic) && magic.SequenceEqual(Magics.Peers) && cursor.TryUInt32(out version)
+            && cursor.TryUInt64(out _);
     }
 
     /// <summary>Reads a count-prefixed list of members. Returns false if it is truncated.</summary>

@@ -184,7 +184,7 @@ internal struct DecodedEntry
         }
 
         // Outside a transaction, a mutation with the metadata's key is a client's, and is refused.
-        if (meta is null && key.SequenceEqual(TransactionMeta.Key)
+        if (meta is null && key.SequenceEqual(RowNames.TransactionMeta)
             && ((meta = TransactionMeta.Parse(value, _payload)) is not null || isTransaction))
         {
             Unlisted ??= TransactionMeta.FindUnlisted(value);

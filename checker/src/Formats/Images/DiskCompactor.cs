@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -106,7 +107,7 @@ internal static class DiskCompactor
         // SQLite and Pebble silently show fewer rows without their WAL, so rename all of a store's files together.
         var stores = files.Where(file => file.Compressed || file.Stored < file.Length)
             .Select(file => Path.GetDirectoryName(file.Path))
-            .Where(store => Path.GetFileName(store) == "fsm.db")
+            .Where(store => Path.GetFileName(store) == DataPaths.Store)
             .ToHashSet(StringComparer.Ordinal);
         return
         [

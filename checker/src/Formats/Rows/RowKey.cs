@@ -34,10 +34,10 @@ internal readonly record struct RowKey(string Text, RowLayout? Layout)
     public static RowKey Parse(ReadOnlySpan<byte> key) => Parse(Encoding.Latin1.GetString(key));
 
     /// <summary>Checks whether a key has the <c>!txn|</c> prefix, which clients may not write.</summary>
-    public static bool IsReserved(ReadOnlySpan<byte> key) => key.StartsWith("!txn|"u8);
+    public static bool IsReserved(ReadOnlySpan<byte> key) => key.StartsWith(RowNames.ReservedBytes);
 
     /// <inheritdoc cref="IsReserved(ReadOnlySpan{byte})"/>
-    public static bool IsReserved(string key) => key.StartsWith("!txn|", StringComparison.Ordinal);
+    public static bool IsReserved(string key) => key.StartsWith(RowNames.Reserved, StringComparison.Ordinal);
 
     /// <summary>
     /// Splits the row key into the client's key and the member, field or position. Both are empty if it is malformed.

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 
@@ -19,7 +20,8 @@ internal static class SidecarFile
         if (image.SidecarPath is { } path)
             return [.. image.Files.Where(file => file.Path == path).Take(1)];
         return image.Files
-            .Where(file => file.Path.EndsWith(SidecarReader.FileName, StringComparison.Ordinal) && file.Name == SidecarReader.FileName)
+            .Where(file => file.Path.EndsWith(DataPaths.Sidecar, StringComparison.Ordinal)
+                && file.Name == DataPaths.Sidecar)
             .GroupBy(Distance)
             .MinBy(group => group.Key)?
             .ToList() ?? [];

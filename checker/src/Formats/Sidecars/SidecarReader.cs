@@ -10,8 +10,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 /// <summary>Reads and validates sidecars as spec §4.2 demands.</summary>
 internal static class SidecarReader
 {
-    public const string FileName = "keys.json";
-
     /// <summary>
     /// The largest accepted sidecar in bytes, enough for tens of thousands of keys at about 200 bytes each.
     /// </summary>

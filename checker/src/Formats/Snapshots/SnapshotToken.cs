@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
@@ -14,18 +15,16 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
     private const int IndexOffset = 5;
     private const int Size = 17;
 
-    private static ReadOnlySpan<byte> Magic => "EKVT\u0001"u8;
-
     /// <summary>The token in a file; null if it is no Raft snapshot, is damaged, or holds none.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static SnapshotToken? Of(DiskFile file)
     {
-        if (!file.Name.EndsWith(".snap", StringComparison.Ordinal) || file.Length > MaximumLength)
+        if (!file.Name.EndsWith(DataPaths.TokenExtension, StringComparison.Ordinal) || file.Length > MaximumLength)
             return null;
         using var stream = file.Open();
         var bytes = new byte[file.Length];
         var read = bytes.AsSpan(0, stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
-        var at = IsWhole(read) ? read.IndexOf(Magic) : -1;
+        var at = IsWhole(read) ? read.IndexOf(Magics.SnapshotToken) : -1;
         return at < 0 || read.Length < at + Size
             ? null
             : new SnapshotToken(BinaryPrimitives.ReadUInt64BigEndian(read[(at + IndexOffset)..]), BinaryPrimitives.ReadUInt32BigEndian(read[(at + IndexOffset + sizeof(ulong))..]));
@@ -40,8 +39,8 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
         using var opened = new RandomAccessFile(file);
         if (opened.Length > MaximumLength || !opened.TryRead(0, opened.Length, out var bytes) || !IsWhole(bytes))
             return null;
-        var at = bytes.AsSpan().IndexOf(Magic[..^1]) + Magic.Length - 1;
-        return at < bytes.Length && bytes[at] > Magic[^1] ? bytes[at] : null;
+        var at = bytes.AsSpan().IndexOf(Magics.SnapshotToken[..^1]) + Magics.SnapshotToken.Length - 1;
+        return at < bytes.Length && bytes[at] > Magics.SnapshotToken[^1] ? bytes[at] : null;
     }
 
     /// <summary>
@@ -54,6 +53,6 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
             && checksum.Number == 1
             && content.Number == 2
             && checksum.Value == Crc32C.Update(0, content.Bytes)
-            && content.Bytes.IndexOf(Magic[..^1]) >= 0;
+            && content.Bytes.IndexOf(Magics.SnapshotToken[..^1]) >= 0;
     }
 }

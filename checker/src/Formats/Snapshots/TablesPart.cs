@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Pebble;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
@@ -46,7 +47,8 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
     public static IEnumerable<(long Start, DiskFile Table)> Of(DiskFile file, bool includeTruncated = false)
     {
         using var cursor = new SnapshotCursor(file);
-        if (SnapshotFile.Begin(cursor, out _, out var magic) is not null || !magic.AsSpan().SequenceEqual("EKVSSTI1"u8) || TableManifest.Read(cursor, out _) is not { } manifest)
+        if (SnapshotFile.Begin(cursor, out _, out var magic) is not null || !magic.AsSpan().SequenceEqual(Magics.Tables)
+            || TableManifest.Read(cursor, out _) is not { } manifest)
             yield break;
         var start = cursor.Position;
         foreach (var (name, size, _) in manifest.Tables)

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
@@ -14,8 +15,9 @@ internal sealed class WalLog
     public WalLog(DiskImage image)
     {
         Files = [.. image.Files
-            .Where(file => file.Path.Contains("/wal/", StringComparison.Ordinal) || file.Path.StartsWith("wal/", StringComparison.Ordinal))
-            .Where(file => file.Name.EndsWith(".wal", StringComparison.Ordinal))
+            .Where(file => file.Path.Contains($"/{DataPaths.Wal}/", StringComparison.Ordinal)
+                || file.Path.StartsWith($"{DataPaths.Wal}/", StringComparison.Ordinal))
+            .Where(file => file.Name.EndsWith(DataPaths.SegmentExtension, StringComparison.Ordinal))
             .OrderBy(file => file.Path, StringComparer.Ordinal)];
         _segments = [.. Files.Select(file => new WalSegment(file))];
     }

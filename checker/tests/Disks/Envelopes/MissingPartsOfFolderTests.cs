@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -30,7 +30,7 @@ internal sealed class MissingPartsOfFolderTests
     [Test]
     public void A_missing_peers_file_store_and_log_range_are_reported() => Assert.That(
         Lacks(Sketch.Node("n1", [.. Sketch.Empty(5, 6), .. Sketch.Empty(400, 400)])),
-        Is.EqualTo([RaftPeers.FileName, "its store (fsm.db)", "entries 7 to 399 of its Raft log"]));
+        Is.EqualTo([DataPaths.Peers, "its store (fsm.db)", "entries 7 to 399 of its Raft log"]));
 
     [Test]
     public void A_Pebble_store_without_its_options_file_is_reported() => Assert.That(

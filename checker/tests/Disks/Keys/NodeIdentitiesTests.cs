@@ -1,7 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Registry;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
@@ -51,7 +51,8 @@ internal sealed class NodeIdentitiesTests
     {
         static byte[] Member(ReadOnlySpan<byte> name) => [.. new byte[8], 0, 0, 0, 2, .. name, 0, 0, 0, 0];
         var image = new Disk(given).With(path, [])
-            .With(RaftPeers.FileName, hasMembers ? [.. "EKVP"u8, 0, 0, 0, 1, .. new byte[8], 0, 0, 0, 2, .. Member("n1"u8), .. Member("n2"u8)] : [])
+            .With(DataPaths.Peers, hasMembers
+                ? [.. "EKVP"u8, 0, 0, 0, 1, .. new byte[8], 0, 0, 0, 2, .. Member("n1"u8), .. Member("n2"u8)] : [])
             .With(Sketch.Store, hasRegistry ? Sketch.StoreLog(4, 1, Sketch.Writer(1, "n1")) : []).Image;
         return new NodeIdentities(Sketch.RunOf(image))[image];
     }

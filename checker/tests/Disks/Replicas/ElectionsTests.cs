@@ -1,7 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Disks.Replicas;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
@@ -17,7 +17,8 @@ internal sealed class ElectionsTests
     private const string Backlog = Founded + "2:n1:1 2.2 2.3 2.4 3:n1:1 ";
     private const string Counting = Backlog + "3.5 3:n1:2 3:n1:3 3:n1:4 3:n1:5 3.6";
 
-    private static readonly byte[] ThreeMembers = Captured.Bytes(Captured.WholeFolder().Files.Single(file => file.Name == RaftPeers.FileName));
+    private static readonly byte[] ThreeMembers =
+        Captured.Bytes(Captured.WholeFolder().Files.Single(file => file.Name == DataPaths.Peers));
 
     [Test]
     public void A_term_with_a_leader_but_no_persisted_vote_is_reported_once()
@@ -66,7 +67,8 @@ internal sealed class ElectionsTests
     private static CheckResult Check(params string[] logs) => CheckWith(ThreeMembers, logs);
 
     private static CheckResult CheckWith(byte[] members, params string[] logs) => new ReplicaChecker().Check(
-        TestRun.Of([.. logs.Select((log, place) => new Disk($"n{place + 1}").With("wal/0.wal", Log(log).ToArray()).With(RaftPeers.FileName, members).Image)], []), CancellationToken.None);
+        TestRun.Of([.. logs.Select((log, place) => new Disk($"n{place + 1}").With("wal/0.wal", Log(log).ToArray())
+            .With(DataPaths.Peers, members).Image)], []), CancellationToken.None);
 
     private static ForgedWal Log(string words) => words.Split(' ', StringSplitOptions.RemoveEmptyEntries).Aggregate(new ForgedWal(), (log, word) => word.Split('.', ':') switch
     {

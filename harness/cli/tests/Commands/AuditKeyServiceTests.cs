@@ -22,8 +22,8 @@ internal sealed class AuditKeyServiceTests
         var disk = await WriteDiskAsync(folder.Path, service.Connect());
         string[] command = ["audit", "--disk", $"n1={disk}", "--kek-uri", service.KekUri];
 
-        var allowed = await RunAsync(command, service.Variables);
-        var denied = await RunAsync(command, service.Variables.SetItem("VAULT_TOKEN", "wrong"));
+        var allowed = await RunAsync(command, service.NodeVariables);
+        var denied = await RunAsync(command, service.NodeVariables.SetItem("VAULT_TOKEN", "wrong"));
 
         Assert.That(allowed.Output, Does.Match("key 4 +raft +active +decrypted 20 log entries"), allowed.Error);
         denied.IsBadInput("permission denied");

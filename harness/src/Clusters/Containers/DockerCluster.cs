@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -155,7 +156,7 @@ internal sealed class DockerCluster : ICluster
         // Only a defect makes the containers depend on the probe before their command lines are needed.
         var defect = options.Defect is null ? default : (await probe).RouteDefect(options.Defect, $"image {options.Image}");
         if (defect.Variable is not null)
-            image = image.With(DefectConfirmation.Variable, defect.Variable);
+            image = image.With(Variables.Defect, defect.Variable);
         var recipe = new ContainerRecipe(options with { Defect = defect.Flag }, labels, image, keks, engine.Endpoint);
         var containers = recipe.Build(async place => (await probe).Start(new StartChange().Apply(recipe.Settings(place))), disks);
         try
@@ -205,7 +206,7 @@ internal sealed class DockerCluster : ICluster
                 Kek = keks.First,
                 NextKek = keks.Next,
                 Abilities = FindAbilities(options, commandLine, previous?.CommandLine, defect.Variable, table),
-                Flags = commandLine.Flags,
+                Flags = commandLine.ListedFlags,
                 UnconfirmedDefect = defect.Variable,
                 Coverage = coverage,
                 Time = time,

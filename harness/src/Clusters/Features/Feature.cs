@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Features;
 
@@ -11,10 +12,10 @@ namespace Elastickv.Jepsen.Harness.Clusters.Features;
 internal sealed record Feature(string Name, params ImmutableArray<(string Role, string? Usual)> Names)
 {
     public const string RewrapCall = "RewrapDEKs", RewriteCall = "RewriteValues", RetireCall = "RetireDEK";
-    public const string NextKekFlag = "kekNextFile", BudgetFlag = "encryption-write-budget";
 
     public static readonly Feature Rewrap = new(
-        "rewrap", [(Role.Call, RewrapCall), (Role.NextKek, NextKekFlag), (Role.PreviousKek, null), .. ListCommon()]);
+        "rewrap",
+        [(Role.Call, RewrapCall), (Role.NextKek, Flags.NextKekFile), (Role.PreviousKek, null), .. ListCommon()]);
 
     public static readonly Feature Rewrite = new(
         "rewrite",
@@ -26,7 +27,7 @@ internal sealed record Feature(string Name, params ImmutableArray<(string Role, 
     public static readonly Feature Retire =
         new("retire", [(Role.Call, RetireCall), (Role.Key, "dek_id"), (Role.Purpose, "purpose"), .. ListCommon()]);
 
-    public static readonly Feature WriteBudget = new("write-budget", (Role.Flag, BudgetFlag));
+    public static readonly Feature WriteBudget = new("write-budget", (Role.Flag, Flags.WriteBudget));
 
     public static readonly Feature ResyncSidecar = new("resync-sidecar")
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Features;
 
@@ -8,7 +9,7 @@ internal sealed class FeatureSet
     /// <summary>The key of the project file, and the name of the option.</summary>
     public const string Key = "features";
 
-    private const string KekFlag = "--kekFile";
+    private const string KekFlag = $"--{Flags.KekFile}";
 
     private FeatureSet(ImmutableArray<Declaration> declared) => Declared = declared;
 
@@ -19,8 +20,8 @@ internal sealed class FeatureSet
     /// <summary>The build's flags that have another name in the suite, without dashes.</summary>
     private IEnumerable<(string Usual, string Own)> Renamed =>
     [
-        (Feature.NextKekFlag, this[Feature.Rewrap].KekFlag!),
-        (Feature.BudgetFlag, this[Feature.WriteBudget][Role.Flag]!),
+        (Flags.NextKekFile, this[Feature.Rewrap].KekFlag!),
+        (Flags.WriteBudget, this[Feature.WriteBudget][Role.Flag]!),
     ];
 
     public Declaration this[Feature feature] =>
@@ -65,7 +66,7 @@ internal sealed class FeatureSet
     /// <summary>Returns a node's arguments under the build's names.</summary>
     public ImmutableArray<string> ToOwnArguments(ImmutableArray<string> usual)
     {
-        var (first, next) = (usual.IndexOf(KekFlag) + 1, usual.IndexOf($"--{Feature.NextKekFlag}") + 1);
+        var (first, next) = (usual.IndexOf(KekFlag) + 1, usual.IndexOf($"--{Flags.NextKekFile}") + 1);
         if (this[Feature.Rewrap].Declares(Role.PreviousKek) && first > 0 && next > 0)
             usual = usual.SetItem(first, usual[next]).SetItem(next, usual[first]);
         return [.. usual.Select(word => Renamed.Aggregate(word, (done, flag) =>

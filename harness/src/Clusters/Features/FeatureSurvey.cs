@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Schemas;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Features;
@@ -39,7 +40,7 @@ internal sealed record FeatureSurvey
         foreach (var feature in Feature.All)
         {
             var names = features[feature];
-            var isFound = feature == Feature.WriteBudget ? flags.Contains(Feature.BudgetFlag) : found.Contains(feature);
+            var isFound = feature == Feature.WriteBudget ? flags.Contains(Flags.WriteBudget) : found.Contains(feature);
 
             // Some servers also answer a method's name in another case.
             isFound &= methods.Methods.Count == 0 || names.FindMethod(Role.Call) is not { } call
@@ -99,7 +100,7 @@ internal sealed record FeatureSurvey
         names.Methods.Concat(new[] { names[Role.Flag], names.KekFlag }.OfType<string>());
 
     private static bool LacksKek(Declaration names, IReadOnlySet<string> flags) =>
-        names.Feature == Feature.Rewrap && !flags.Contains(Feature.NextKekFlag);
+        names.Feature == Feature.Rewrap && !flags.Contains(Flags.NextKekFile);
 
     /// <summary>Returns the declaration that probably fits the build: one line, with all that can be guessed.</summary>
     private static Declaration Guess(Declaration names, bool isFound, ProtoJson schema, IReadOnlySet<string> flags)

@@ -1,4 +1,5 @@
 using System.Numerics;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Google.Api.Gax;
 using Google.Api.Gax.Grpc;
 using Google.Cloud.Kms.V1;
@@ -14,8 +15,6 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 internal sealed class GcpKmsClient : KeyServiceClient
 {
     public const string Scheme = "gcp-kms";
-    public const string EndpointVariable = "ELASTICKV_GCP_KMS_ENDPOINT";
-    public const string TokenVariable = "ELASTICKV_GCP_KMS_TOKEN";
 
     private static readonly ByteString Purpose = ByteString.CopyFrom(AssociatedData);
 
@@ -31,14 +30,14 @@ internal sealed class GcpKmsClient : KeyServiceClient
                 $"the KEK URI {Scheme}://{resource} is malformed: use {Scheme}://projects/P/locations/L/keyRings/R/cryptoKeys/K");
         }
 
-        if (environment(EndpointVariable) is not { Length: > 0 } endpoint)
+        if (environment(Variables.GcpEndpoint) is not { Length: > 0 } endpoint)
         {
             Require(environment, "GOOGLE_APPLICATION_CREDENTIALS");
             _kms = new(KeyManagementServiceClient.Create);
             return;
         }
 
-        _settings = _settings.WithHeader("authorization", $"Bearer {Require(environment, TokenVariable)}");
+        _settings = _settings.WithHeader("authorization", $"Bearer {Require(environment, Variables.GcpToken)}");
         _kms = new(new KeyManagementServiceClientBuilder { Endpoint = endpoint, ChannelCredentials = ChannelCredentials.Insecure }.Build);
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
@@ -46,7 +47,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     public string KekUri { get; private set; } = "";
 
     /// <summary>The environment variables for direct access to the service, bypassing the fault proxy.</summary>
-    public ImmutableDictionary<string, string> Variables => VariablesFor(_kind, _url, _token);
+    public ImmutableDictionary<string, string> NodeVariables => VariablesFor(_kind, _url, _token);
 
     /// <summary>The fault-injecting proxy for the nodes' requests; null before <see cref="OpenGateAsync"/>.</summary>
     public IKeyServiceGate? Gate => _gate;
@@ -74,7 +75,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
         }
     }
 
-    public KeyServiceClient Connect() => KeyServiceClient.Open(KekUri, Variables.GetValueOrDefault);
+    public KeyServiceClient Connect() => KeyServiceClient.Open(KekUri, NodeVariables.GetValueOrDefault);
 
     /// <summary>
     /// Starts the fault-injecting proxy at a local address, and returns the environment variables that point a node to
@@ -151,8 +152,9 @@ internal sealed class KeyServiceHost : IAsyncDisposable
         try
         {
             if (_kind == KeyServiceKind.Aws)
-                return $"{AwsKmsClient.Scheme}://{await AwsKmsClient.CreateKeyAsync(Region, Variables.GetValueOrDefault)}";
-            await new VaultTransitClient("transit/elastickv", Variables.GetValueOrDefault).CreateKeyAsync();
+                return $"{AwsKmsClient.Scheme}://"
+                    + await AwsKmsClient.CreateKeyAsync(Region, NodeVariables.GetValueOrDefault);
+            await new VaultTransitClient("transit/elastickv", NodeVariables.GetValueOrDefault).CreateKeyAsync();
             return $"{VaultTransitClient.Scheme}://transit/elastickv";
         }
         catch (Exception e)
@@ -200,7 +202,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
         {
             KeyServiceKind.Vault =>
                 [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, token)],
-            KeyServiceKind.Gcp => [new(GcpKmsClient.EndpointVariable, url), new(GcpKmsClient.TokenVariable, token)],
+            KeyServiceKind.Gcp => [new(Variables.GcpEndpoint, url), new(Variables.GcpToken, token)],
             _ =>
             [
                 new(AwsKmsClient.EndpointVariable, url),

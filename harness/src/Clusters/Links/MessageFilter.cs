@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
@@ -61,7 +62,7 @@ internal sealed class MessageFilter(
             Protocol.Reference =>
                 (Protocol.Reference, ReferenceHeader + (long)BinaryPrimitives.ReadUInt32BigEndian(unread)),
             null when unread.StartsWith("PRI "u8) => (Protocol.Http2, Http2Preface),
-            null when unread.StartsWith("EKVR"u8) => (Protocol.Reference, ReferenceHello),
+            null when unread.StartsWith(Magics.ReferenceHello) => (Protocol.Reference, ReferenceHello),
             _ => (Protocol.Other, unread.Length),
         };
         if (unread.Length < size)

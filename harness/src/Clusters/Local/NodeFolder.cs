@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
@@ -25,7 +26,7 @@ internal sealed class NodeFolder
 
     public string Data => Path.Combine(Root, "data");
 
-    public string Sidecar => Path.Combine(Root, "encryption", "keys.json");
+    public string Sidecar => Path.Combine(Root, "encryption", DataPaths.Sidecar);
 
     public string Log => Path.Combine(Root, "node.log");
 

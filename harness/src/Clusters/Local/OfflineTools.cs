@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
@@ -12,7 +13,10 @@ internal static class OfflineTools
 {
     /// <summary>The commands of a node that is its own admin tool.</summary>
     private static readonly FeatureSet BuiltIn = FeatureSet.Parse(
-        ["verify-backup encryption backup verify --dir={backup} --encryptionSidecarPath={sidecar} --kekFile={kek}"]);
+        [
+            "verify-backup encryption backup verify --dir={backup} "
+                + $"--{Flags.SidecarPath}={{sidecar}} --{Flags.KekFile}={{kek}}",
+        ]);
 
     /// <summary>Lists the tools that a build has. A declared command counts if its help names all its flags.</summary>
     public static async Task<List<Feature>> ListAsync(NodeAbilities build, CancellationToken stop)

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
@@ -29,9 +30,9 @@ internal static class ImmutableFiles
     {
         string[] names = part switch
         {
-            Place.RaftLog => ["wal"],
-            Place.Store => ["fsm.db"],
-            Place.Snapshots => ["fsm-snap", "snap"],
+            Place.RaftLog => [DataPaths.Wal],
+            Place.Store => [DataPaths.Store],
+            Place.Snapshots => [DataPaths.Snapshots, DataPaths.Tokens],
             _ => ["encryption"],
         };
         var search = new EnumerationOptions { RecurseSubdirectories = true };

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
@@ -6,7 +7,6 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 internal static class ClusterShape
 {
     public const string SstSnapshots = "ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT";
-    private const string SyncMode = "ELASTICKV_FSM_SYNC_MODE";
     private const int FiveNodesOneIn = 8, GroupsOneIn = 5, ServiceOneIn = 8, ModeOneIn = 4;
 
     /// <summary>
@@ -31,7 +31,7 @@ internal static class ClusterShape
             drawn = SetMode(drawn, SstSnapshots, "true");
 
         return random.Next(ModeOneIn) == 0 && !given.Workarounds.Any(workaround => workaround.NeedsSyncedStore)
-            ? SetMode(drawn, SyncMode, "nosync")
+            ? SetMode(drawn, Variables.SyncMode, "nosync")
             : drawn;
     }
 

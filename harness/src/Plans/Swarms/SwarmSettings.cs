@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Generation;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -23,8 +24,6 @@ internal static class SwarmSettings
     /// plans as in earlier releases.
     /// </summary>
     private const ulong FirstExtendedSeed = 10_000;
-
-    private const string CompressFlag = "encryption-compress";
 
     /// <summary>The choices of load. Larger values use a lower rate, to keep snapshots and captures small.</summary>
     private static readonly (int Rate, int ValueSize)[] Loads = [(250, 0), (150, 0), (150, 0), (150, 300), (100, 1_000), (40, 5_000)];
@@ -79,10 +78,10 @@ internal static class SwarmSettings
     {
         if (drawn is { ValueSize: > 0, ValueShape: ValueShape.Text or ValueShape.Compressible }
                 and { Unencrypted: false, Upgrades: false }
-            && offer.Flags.Contains(CompressFlag)
-            && !drawn.Tuning.ExtraArguments.Any(word => word.Contains(CompressFlag, StringComparison.Ordinal)))
+            && offer.Flags.Contains(Flags.Compress)
+            && !drawn.Tuning.ExtraArguments.Any(word => word.Contains(Flags.Compress, StringComparison.Ordinal)))
         {
-            return drawn with { NodeArgs = drawn.NodeArgs.Add($"--{CompressFlag}") };
+            return drawn with { NodeArgs = drawn.NodeArgs.Add($"--{Flags.Compress}") };
         }
 
         return drawn.ValueSize == 0 && drawn.Workload.Split(',').Length == offer.StandingWorkloads.Length + 1

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -48,9 +49,9 @@ internal sealed class FeatureSetTests
     {
         var line = Declare("write-budget flag=maxWritesPerDek");
 
-        Assert.That(line.Flags, Does.Contain(Feature.BudgetFlag).And.Not.Contain("maxWritesPerDek"));
+        Assert.That(line.ListedFlags, Does.Contain(Flags.WriteBudget).And.Not.Contain("maxWritesPerDek"));
         Assert.That(
-            line.Start(NodeCommandLineTests.Settings, new() { Arguments = [$"--{Feature.BudgetFlag}=9"] }),
+            line.Start(NodeCommandLineTests.Settings, new() { Arguments = [$"--{Flags.WriteBudget}=9"] }),
             Does.Contain("--maxWritesPerDek=9"));
     }
 

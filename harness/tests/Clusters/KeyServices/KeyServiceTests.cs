@@ -42,8 +42,8 @@ internal sealed class KeyServiceTests
 
         // The reference node uses the same libraries, so only plain requests show what they send.
         var plain = kind == KeyServiceKind.Vault
-            ? new PlainKeyService(host.Variables["VAULT_ADDR"], host.Variables["VAULT_TOKEN"])
-            : new PlainKeyService(host.Variables["AWS_ENDPOINT_URL_KMS"], "", host.KekUri.Split("://")[1]);
+            ? new PlainKeyService(host.NodeVariables["VAULT_ADDR"], host.NodeVariables["VAULT_TOKEN"])
+            : new PlainKeyService(host.NodeVariables["AWS_ENDPOINT_URL_KMS"], "", host.KekUri.Split("://")[1]);
         Assert.That(await plain.UnwrapAsync(wrapped), Is.EqualTo(Key));
         Assert.That(await gated.UnwrapAsync(await plain.WrapAsync(Key, isBound: true)), Is.EqualTo(Key));
         Assert.That(await gated.UnwrapAsync(await plain.WrapAsync(Key, isBound: false)), Is.EqualTo(Key));

@@ -1,17 +1,12 @@
-using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
-using Elastickv.Jepsen.Workloads.Names;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
 /// <summary>Generates key names and shard boundaries that fall among elastickv's internal Redis row keys.</summary>
 internal static class InternalNames
 {
-    private static readonly string[] Prefixes =
-    [
-        .. EdgeCases.InternalPrefixes.Select(Encoding.ASCII.GetString), "!lst|itm|", "!lst|claim|", "!lst|meta|d|",
-        "!hs|meta|", "!st|meta|", "!zs|meta|", "!zs|mem|", "!stream|entry|",
-    ];
+    private static readonly string[] Prefixes = [.. RowNames.RedisPrefixes, .. RowNames.CollectionPrefixes];
 
     /// <summary>
     /// Key name prefixes that imitate elastickv's internal rows. Each appears with and without a typical length field.

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -12,11 +13,6 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal static class BaseRecognition
 {
-    /// <summary>
-    /// Flags that identify elastickv. The suite does not use these features, so other implementations lack them.
-    /// </summary>
-    private static readonly string[] OwnFlags = ["keyvizEnabled", "filesystemMount", "leaderBalance"];
-
     /// <summary>
     /// Reads the base build's capabilities from <c>--help</c> without starting a cluster. Returns null if it cannot be
     /// run.
@@ -48,7 +44,7 @@ internal static class BaseRecognition
         BaseBuild against, CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
     {
         var flags = (await InspectAsync(against, subject, store, stop))?.Profile.Flags ?? [];
-        if (OwnFlags.Count(flags.Contains) * 2 < OwnFlags.Length)
+        if (Flags.Distinctive.Count(flags.Contains) * 2 < Flags.Distinctive.Count)
             return KnownIssueChoice.Nothing;
         output.WriteLine("the base is elastickv, so the runs use "
             + $"--known-issues {KnownIssueFile.Shipped} --accept-known; --known-issues none turns that off");

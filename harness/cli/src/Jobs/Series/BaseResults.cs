@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -86,7 +87,7 @@ internal sealed class BaseResults(string key)
             request.KnownIssues.Accepts,
             request.KnownIssues.Issues,
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
-                .Where(name => name.StartsWith("ELASTICKV_", StringComparison.Ordinal))
+                .Where(name => name.StartsWith(Variables.Prefix, StringComparison.Ordinal))
                 .Order(StringComparer.Ordinal)
                 .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}"),
         });

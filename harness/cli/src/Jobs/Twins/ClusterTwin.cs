@@ -1,6 +1,7 @@
 using System.Net;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -125,7 +126,9 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
         {
             Groups = Route.Groups,
             NodeArgs =
-                Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
+                Route.Ranges is { } all
+                    ? settings.NodeArgs.Insert(0, $"--{Flags.ShardRanges}={all}")
+                    : settings.NodeArgs,
             NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
         };
 

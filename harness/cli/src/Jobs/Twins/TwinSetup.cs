@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -18,7 +19,7 @@ internal static class TwinSetup
     {
         Name = "no-deduplication",
         Env = ImmutableSortedDictionary<string, string>.Empty
-            .Add("ELASTICKV_REDIS_ONEPHASE_DEDUP", "0").Add("ELASTICKV_DYNAMODB_ONEPHASE_DEDUP", "0"),
+            .Add(Variables.RedisDeduplication, "0").Add(Variables.DynamoDeduplication, "0"),
     };
 
     /// <summary>
@@ -26,7 +27,7 @@ internal static class TwinSetup
     /// </summary>
     public static PlanSettings AdmitClients(PlanSettings settings) => settings with
     {
-        NodeEnv = settings.NodeEnv.SetItem("ELASTICKV_REDIS_HEAVY_COMMAND_SLOTS", $"{4 * ClusterTwin.Clients}")
+        NodeEnv = settings.NodeEnv.SetItem(Variables.HeavyCommandSlots, $"{4 * ClusterTwin.Clients}")
             .SetItems(settings.NodeEnv),
     };
 
@@ -65,7 +66,7 @@ internal static class TwinSetup
             settings.Features,
             Settings = settings.NodeSettings.Concat(settings.UserSettings),
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
-                .Where(name => name.StartsWith("ELASTICKV_", StringComparison.Ordinal))
+                .Where(name => name.StartsWith(Variables.Prefix, StringComparison.Ordinal))
                 .Order(StringComparer.Ordinal)
                 .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}"),
         });

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Launch.Defects;
@@ -27,7 +28,7 @@ internal sealed record PlantedDefect(string Name, string Id, string Scenario, st
     {
         Defect = Name,
         NodeEnv = Id.StartsWith("U-", StringComparison.Ordinal)
-            ? settings.NodeEnv.SetItem("ELASTICKV_PROFILE", "upstream")
+            ? settings.NodeEnv.SetItem(Variables.Profile, "upstream")
             : settings.NodeEnv,
     };
 }

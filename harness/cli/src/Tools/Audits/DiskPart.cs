@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
@@ -37,7 +37,8 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
         {
             var tops = Files.Where(file => file.Path.Contains('/', StringComparison.Ordinal))
                 .GroupBy(file => file.Path[..file.Path.IndexOf('/', StringComparison.Ordinal)], StringComparer.Ordinal)
-                .Where(top => top.Any(file => Places.Of(file.Path) == Place.RaftLog && file.Path.Contains("/wal/", StringComparison.Ordinal)))
+                .Where(top => top.Any(file => Places.Of(file.Path) == Place.RaftLog
+                    && file.Path.Contains($"/{DataPaths.Wal}/", StringComparison.Ordinal)))
                 .Select(top => top.Key)
                 .Where(top => !IsGroupFolder(top))
                 .Order(StringComparer.Ordinal)
@@ -67,5 +68,5 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
     private static bool IsGroupFolder(string name) =>
         name.Split('-') is ["group", { Length: > 0 } id] && id.All(char.IsAsciiDigit);
 
-    private static bool IsSidecar(DiskFile file) => file.Name == SidecarReader.FileName;
+    private static bool IsSidecar(DiskFile file) => file.Name == DataPaths.Sidecar;
 }

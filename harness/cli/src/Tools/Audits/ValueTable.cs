@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
@@ -10,7 +11,9 @@ internal static class ValueTable
     /// <summary>The disk locations and their column headings.</summary>
     public static readonly ImmutableArray<(Place Place, string Name)> Columns =
     [
-        (Place.RaftLog, "wal/"), (Place.Store, "fsm.db/"), (Place.Snapshots, "fsm-snap/"), (Place.Sidecar, "sidecar"), (Place.NodeLog, "log"), (Place.Dump, "dumps"), (Place.FileName, "file names"),
+        (Place.RaftLog, $"{DataPaths.Wal}/"), (Place.Store, $"{DataPaths.Store}/"),
+        (Place.Snapshots, $"{DataPaths.Snapshots}/"), (Place.Sidecar, "sidecar"), (Place.NodeLog, "log"),
+        (Place.Dump, "dumps"), (Place.FileName, "file names"),
         (Place.Other, "other files"),
     ];
 

@@ -3,6 +3,7 @@ using System.Formats.Tar;
 using System.Globalization;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using SharpCompress.Compressors.ZStandard;
@@ -35,7 +36,8 @@ internal sealed class AuditBench(TextWriter output)
         var (kek, archive) = (Path.Combine(folder.Path, "kek"), Path.Combine(folder.Path, "backup.tar.zst"));
         var backup = Directory.CreateDirectory(Path.Combine(folder.Path, "backup")).FullName;
         await File.WriteAllBytesAsync(kek, _kek, cancellationToken);
-        WriteSnapshot(Path.Combine(backup, "snapshot.fsm"), WriteSidecar(backup), rows, cancellationToken);
+        var snapshot = Path.Combine(backup, $"snapshot{DataPaths.SnapshotExtension}");
+        WriteSnapshot(snapshot, WriteSidecar(backup), rows, cancellationToken);
         await using (var packed = new CompressionStream(File.Create(archive), 1, 0, leaveOpen: false))
             await TarFile.CreateFromDirectoryAsync(backup, packed, includeBaseDirectory: false, cancellationToken);
 
@@ -52,7 +54,7 @@ internal sealed class AuditBench(TextWriter output)
     private byte[] WriteSidecar(string folder)
     {
         var (storage, raft) = (DataKey.Create(1, _kek), DataKey.Create(2, _kek));
-        File.WriteAllText(Path.Combine(folder, "keys.json"), $$"""
+        File.WriteAllText(Path.Combine(folder, DataPaths.Sidecar), $$"""
             { "version": 2, "raft_applied_index": 9, "storage_envelope_active": true,
               "storage_envelope_cutover_index": 9, "raft_envelope_cutover_index": 0,
               "active": { "storage": 1, "raft": 2 },
@@ -70,7 +72,7 @@ internal sealed class AuditBench(TextWriter output)
     {
         using var cipher = new AesGcm(key, Envelope.TagSize);
         using var file = new BinaryWriter(File.Create(path));
-        file.Write([.. "EKVPBBL1"u8, .. new byte[sizeof(ulong)]]);
+        file.Write([.. Magics.RawRows, (byte)'1', .. new byte[sizeof(ulong)]]);
         byte[] rowHeader = [2, .. new byte[sizeof(ulong)]], envelopeHeader = [1, 0, 0, 0, 0, 1];
         var (nonce, value, tag) = (new byte[Nonce.Size], new byte[ValueSize], new byte[Envelope.TagSize]);
         for (var row = 1; row <= rows; row++)

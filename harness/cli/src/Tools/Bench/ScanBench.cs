@@ -3,6 +3,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Benchmarks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Workloads.Canaries;
@@ -113,7 +114,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         return new RunRecord
         {
             History = new History([]),
-            Disks = [new DiskImage("n1", "bench", [FolderImage.File("data/n1/fsm-snap/snapshot", file)])],
+            Disks = [new DiskImage("n1", "bench", [FolderImage.File($"data/n1/{DataPaths.Snapshots}/1", file)])],
             Canaries = canaries,
             PhasesReached = [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1],
             Kek = kek,

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
@@ -28,7 +29,7 @@ internal static class SealedDisk
         random.NextBytes(chunk);
         for (var at = 0; ; at += EnvelopeSize)
         {
-            var key = Encoding.ASCII.GetBytes($"!redis|str|r{random.Next(Keys)}");
+            var key = Encoding.ASCII.GetBytes($"{RowNames.RedisString}r{random.Next(Keys)}");
             var header = (3 * sizeof(ulong)) + key.Length + 1 + sizeof(ulong) + 6;
             if (at + header + EnvelopeSize > chunk.Length)
                 return;
