@@ -6,13 +6,15 @@ namespace Elastickv.Node.AwsJson;
 
 /// <summary>
 /// The real elastickv's error format for DynamoDB and SQS. Error types have no namespace. Followers proxy requests
-/// through a map of leader addresses. Cluster failures are 5xx even if the request had no effect.
+/// through a map of leader addresses. A failure of the cluster gets a fixed text, which hides its cause.
 /// </summary>
-/// <param name="proxyError">The error type of a follower that cannot reach the leader.</param>
+/// <param name="unavailable">The message of a follower that cannot reach the leader.</param>
 /// <param name="internalError">The error type of other failures.</param>
-internal abstract class UpstreamJsonDialect(string proxyError, string internalError) : JsonDialect(model: "")
+internal abstract class UpstreamJsonDialect(string unavailable, string internalError) : JsonDialect(model: "")
 {
-    public override JsonReply? LeaderUnmapped => Unavailable("leader address not found");
+    public override JsonReply? LeaderUnmapped => Unavailable;
+
+    private JsonReply Unavailable => Error(StatusCodes.Status503ServiceUnavailable, "ServiceUnavailable", unavailable);
 
     public override JsonReply Refused(JsonObject error)
     {
@@ -23,19 +25,17 @@ internal abstract class UpstreamJsonDialect(string proxyError, string internalEr
 
     public override JsonReply Failed(InnerAnswer answer)
     {
-        if (answer.Error == ErrorReplies.LeaderNotFound)
-            return Unavailable("no raft leader currently available");
+        bool isOfProxy = ErrorReplies.FindNetworkError(answer.Error) is not null;
+        if (answer.Error == ErrorReplies.LeaderNotFound || (isOfProxy && answer.IsRead))
+            return Unavailable;
 
-        return ErrorReplies.FindNetworkError(answer.Error) is { } reason
-            ? Unavailable("leader proxy error: " + reason)
-            : Error(StatusCodes.Status500InternalServerError, internalError, ErrorReplies.WithoutCode(answer.Error));
+        return !answer.IsRead && (isOfProxy || answer.End == InnerEnd.Unknown)
+            ? Error(StatusCodes.Status409Conflict, "OperationOutcomeUnknown", "Operation outcome unknown")
+            : Error(StatusCodes.Status500InternalServerError, internalError, "internal error");
     }
 
     /// <summary>Translates an error's type and message to upstream's.</summary>
     protected abstract (string Type, string Message) Reword(string type, string message);
-
-    private JsonReply Unavailable(string message) =>
-        Error(StatusCodes.Status503ServiceUnavailable, proxyError, message);
 
     private static JsonReply Error(int status, string type, string message) =>
         new(status, Json.Bytes(new AwsException(type, message).ToJson()), type);

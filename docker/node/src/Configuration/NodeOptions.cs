@@ -89,6 +89,9 @@ public sealed record NodeOptions
     /// <summary>Selects the reference node's or upstream's external behavior (<c>ELASTICKV_PROFILE</c>).</summary>
     public NodeProfile Profile { get; init; }
 
+    /// <summary>Whether SplitRange is served, which in the upstream profile takes a flag.</summary>
+    internal bool AllowsSplits { get; init; } = true;
+
     public Tuning Tuning { get; init; } = new();
 
     /// <summary>All Raft groups, the default group first; empty without <c>--raftGroups</c>.</summary>

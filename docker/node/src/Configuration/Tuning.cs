@@ -17,10 +17,8 @@ public sealed record Tuning
     /// </summary>
     public ulong CatchUpEntries { get; init; } = 5_000;
 
-    /// <summary>
-    /// Whether a snapshot is taken at every change of the membership, so that a newcomer begins with one.
-    /// </summary>
-    internal bool SnapshotsMembershipChanges { get; init; }
+    /// <summary>Whether the leader takes a snapshot for each newcomer, so that it begins with one.</summary>
+    internal bool SnapshotsForNewcomers { get; init; }
 
     /// <summary>Whether the first bootstrap member campaigns without waiting for an election timeout.</summary>
     internal bool HastensFirstElection { get; init; } = true;
@@ -62,8 +60,9 @@ public sealed record Tuning
     {
         var tuning = new Tuning
         {
+            SnapshotCount = 100_000,
             CatchUpEntries = 0,
-            SnapshotsMembershipChanges = true,
+            SnapshotsForNewcomers = true,
             HastensFirstElection = false,
             SeparatesRaftKeys = false,
             PreVote = environment("ELASTICKV_RAFT_PRE_VOTE")?.Trim()

@@ -5,6 +5,7 @@ internal static class UpstreamFlagChecks
 {
     private const string Founders = "raftBootstrapMembers";
     private const string Join = "raftJoinMembers";
+    private const string SplitToken = "splitMigrationTokenFile";
 
     /// <exception cref="RefusalException">The flags contradict each other.</exception>
     public static void Run(GoFlags flags)
@@ -17,6 +18,14 @@ internal static class UpstreamFlagChecks
             CheckJoin(flags);
         else if (Entries(flags, Founders).Length > 0)
             RequireSelf(flags, Founders);
+        if (flags.String(SplitToken).Length > 0)
+        {
+            Require(
+                !flags.Bool("adminInsecureNoAuth"), $"--adminInsecureNoAuth and --{SplitToken} are mutually exclusive");
+
+            // This node has no TLS.
+            throw new RefusalException($"--{SplitToken} requires gRPC TLS certificate and key configuration");
+        }
     }
 
     private static void CheckMap(GoFlags flags, string protocol)

@@ -1,6 +1,8 @@
 namespace Elastickv.Node.Configuration;
 
-/// <summary>The flags of the real elastickv, with their types and defaults. Most are accepted and ignored.</summary>
+/// <summary>
+/// The flags of the real elastickv that the suite knows, with their types and defaults. Most are accepted and ignored.
+/// </summary>
 internal static class UpstreamFlags
 {
     private static readonly (string Name, string Type, string Default)[] All =
@@ -34,6 +36,7 @@ internal static class UpstreamFlags
         ("filesystemRootMode", "uint", "493"),
         ("filesystemRootUID", "uint", "0"),
         ("kekFile", "string", ""),
+        ("kekUri", "string", ""),
         ("keyvizEnabled", "bool", "false"),
         ("keyvizFanoutNodes", "string", ""),
         ("keyvizFanoutTimeout", "duration", "2s"),
@@ -59,7 +62,7 @@ internal static class UpstreamFlags
         ("leaderBalanceStartupGrace", "duration", "0s"),
         ("metricsAddress", "string", "localhost:9090"),
         ("metricsToken", "string", ""),
-        ("pprofAddress", "string", "localhost:6060"),
+        ("pprofAddress", "string", ""),
         ("pprofToken", "string", ""),
         ("raftBootstrap", "bool", "false"),
         ("raftBootstrapMembers", "string", ""),
@@ -74,6 +77,7 @@ internal static class UpstreamFlags
         ("raftRedisMap", "string", ""),
         ("raftS3Map", "string", ""),
         ("raftSqsMap", "string", ""),
+        ("readWatermarkAdvance", "bool", "false"),
         ("redisAddress", "string", "localhost:6379"),
         ("redisLuaMaxIdleStates", "int", "64"),
         ("s3Address", "string", ""),
@@ -82,6 +86,7 @@ internal static class UpstreamFlags
         ("s3PathStyleOnly", "bool", "true"),
         ("s3Region", "string", "us-east-1"),
         ("shardRanges", "string", ""),
+        ("splitMigrationTokenFile", "string", ""),
         ("sqsAddress", "string", ""),
         ("sqsCredentialsFile", "string", ""),
         ("sqsFifoPartitionMap", "string", ""),

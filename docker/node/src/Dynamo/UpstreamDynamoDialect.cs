@@ -3,7 +3,7 @@ using Elastickv.Node.AwsJson;
 
 namespace Elastickv.Node.Dynamo;
 
-internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalServerError", "InternalServerError")
+internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("Service unavailable", "InternalServerError")
 {
     private const string Validation = "ValidationException";
 

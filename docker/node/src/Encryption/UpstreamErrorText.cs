@@ -44,14 +44,24 @@ internal static class UpstreamErrorText
         return $"kv/fsm: apply {kind}: applier: {Applier(error.Root, kind, sidecar)}";
     }
 
+    /// <summary>Formats upstream's error for a row that did not decrypt, given this node's.</summary>
+    public static string Decryption(string error) => error.Split(": ") switch
+    {
+        [_, "unknown key_id", var id] => $"store: decrypt value: key_id={id}: {EncryptionErrorText.Text(UnknownKeyId)}",
+        ["store", ..] =>
+            $"store: decrypt value: {EncryptionErrorText.Text(EncryptedReadIntegrity)}; refusing to surface plaintext",
+        _ => $"store: decode envelope: {error}",
+    };
+
     private static string? BeforeEngine(EncryptionException error, string sidecar) => error switch
     {
         { Error: KekMismatch, Facts: ErrorFacts.Key key } =>
             $"{Refused}sidecar=\"{sidecar}\" key_id={key.Id} purpose=\"{key.Purpose}\": kek: AES-GCM Open: cipher: "
-            + $"message authentication failed: {EncryptionErrorText.Text(KekMismatch)} (verify --kekFile matches the "
-            + "KEK that bootstrapped this data dir)",
+            + $"message authentication failed: {EncryptionErrorText.Text(KekMismatch)} (verify the configured KEK "
+            + "source matches the KEK that bootstrapped this data dir)",
         { Error: KekRequiredWithFlag } =>
-            $"{Refused}{EncryptionErrorText.Text(KekRequiredWithFlag)} (set --kekFile or unset --encryption-enabled)",
+            $"{Refused}encryption: --encryption-enabled is set but no KEK source was provided; refusing to start (set "
+            + "--kekFile, --kekUri, or ELASTICKV_KEK_BASE64, or unset --encryption-enabled)",
         { Error: SidecarPresentWithoutFlag } =>
             $"{Refused}sidecar=\"{sidecar}\": encryption: sidecar present on disk but --encryption-enabled is not "
             + "set; refusing to start to avoid silent downgrade to cleartext (set --encryption-enabled or remove the "

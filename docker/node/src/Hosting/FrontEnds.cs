@@ -1,6 +1,9 @@
 using Elastickv.Node.AwsJson;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Dynamo;
+using Elastickv.Node.Encryption;
+using Elastickv.Node.Logging;
+using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Routing;
 using Elastickv.Node.S3;
 using Elastickv.Node.S3.Values;
@@ -14,6 +17,16 @@ namespace Elastickv.Node.Hosting;
 /// </summary>
 internal static class FrontEnds
 {
+    /// <summary>Logs the failed decryption that upstream hides from a client. Its DynamoDB logs nothing.</summary>
+    public static void LogHiddenError(Arguments request, string error, NodeLog log)
+    {
+        var reason = UpstreamErrorText.Decryption(error);
+        if (request[0].StartsWith("!s3"u8))
+            log.Write($"ERROR s3 internal error error=\"{reason}\"");
+        else if (request[0].StartsWith("!sqs"u8))
+            log.Write($"ERROR sqs adapter internal error err=\"{reason}\"");
+    }
+
     /// <exception cref="FormatException">An address is malformed.</exception>
     public static IEnumerable<HttpEndpoint> Create(
         NodeOptions options, CommandRouter router, Func<IJsonService, IJsonService> decorate,

@@ -79,6 +79,14 @@ internal sealed class GroupHost : IAsyncDisposable
     /// <summary>Starts the Raft loop, but not the <see cref="Endpoint"/>.</summary>
     public void Run() => Engine.Run(_transport, logsHalt: Options.Profile == NodeProfile.Reference);
 
+    /// <summary>Closes the port and waits for the peers' streams, which Raft goes on using unless halted.</summary>
+    public async Task DrainAsync(CancellationToken cancellationToken)
+    {
+        if (Engine.Ended.IsCompleted)
+            await _transport.HaltAsync();
+        await Endpoint.DrainAsync(cancellationToken);
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (Rewrite is not null)

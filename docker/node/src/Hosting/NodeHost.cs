@@ -91,6 +91,8 @@ public sealed class NodeHost : IAsyncDisposable
             Shards = _coordinator,
             Interceptor = seams.Writes(local),
         };
+        if (options.Profile == NodeProfile.Upstream)
+            redis = redis with { InnerReadFailed = (request, error) => FrontEnds.LogHiddenError(request, error, log) };
         var metrics = new RedisMetrics(time);
         var clients = seams.Clients(Consensus);
         _redis = new RedisServer(
@@ -112,8 +114,10 @@ public sealed class NodeHost : IAsyncDisposable
                 new RawKvCalls(raw, Consensus, _rpc, seams.RawForward, (row, ask) => seams.RawRead(local, row, ask))
                 {
                     ScanShows = seams.RawScanShows,
+                    HidesCauses = options.Profile == NodeProfile.Upstream,
                 });
-            endpoint.MapService(new DistributionCalls(raw, Consensus, options.Ranges));
+            endpoint.MapService(
+                new DistributionCalls(raw, Consensus, options.Ranges) { AllowsSplits = options.AllowsSplits });
         }
 
         if (options.MetricsAddress.Length > 0)
@@ -190,8 +194,11 @@ public sealed class NodeHost : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
+    /// <summary>Closes every port but those of the Raft groups.</summary>
+    internal async Task CloseClientPortsAsync()
     {
+        if (_stop.IsCancellationRequested)
+            return;
         await _stop.CancelAsync();
         await Task.WhenAll(_joining, _recovering).ContinueWith(_ => { }, TaskScheduler.Default);
         foreach (var frontEnd in _frontEnds)
@@ -199,6 +206,11 @@ public sealed class NodeHost : IAsyncDisposable
         await _redis.DisposeAsync();
         if (_metrics is not null)
             await _metrics.DisposeAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await CloseClientPortsAsync();
         if (_startupRotation is not null)
             await _startupRotation.DisposeAsync();
         if (_registrar is not null)
@@ -251,11 +263,11 @@ public sealed class NodeHost : IAsyncDisposable
     private void MapAdminServices(GroupHost group, EncryptionAdminService admin, EncryptionView view, TimeProvider time)
     {
         var gate = admin.Membership.ForGroup(group.Consensus);
-        gate.NewcomersChooseEpochs = group.Options.Tuning.SnapshotsMembershipChanges;
+        gate.NewcomersChooseEpochs = group.Options.Tuning.SnapshotsForNewcomers;
         if (group.Options.Profile == NodeProfile.Upstream)
         {
             group.Endpoint.MapService(new UpstreamEncryptionCalls(admin, Consensus, view));
-            group.Endpoint.MapService(new UpstreamRaftCalls(group.Consensus, gate, time));
+            group.Endpoint.MapService(new UpstreamRaftCalls(group.Consensus, gate, new(_rpc, view, time), time));
             return;
         }
 

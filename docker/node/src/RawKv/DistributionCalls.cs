@@ -16,6 +16,8 @@ internal sealed class DistributionCalls(RawStore store, IConsensus group, Immuta
 {
     private static readonly byte[] Key = [.. "!dist|catalog"u8];
 
+    public bool AllowsSplits { get; init; } = true;
+
     public override async Task<ListRoutesResponse> ListRoutes(
         ListRoutesRequest request, Grpc.Core.ServerCallContext context) =>
         Parse(await ReadAsync());
@@ -23,6 +25,13 @@ internal sealed class DistributionCalls(RawStore store, IConsensus group, Immuta
     public override async Task<SplitRangeResponse> SplitRange(
         SplitRangeRequest request, Grpc.Core.ServerCallContext context)
     {
+        if (!AllowsSplits)
+        {
+            throw new RpcException(
+                RpcCode.Unauthenticated,
+                "rpc error: code = Unauthenticated desc = split migration requires a configured migration token");
+        }
+
         if (!group.Status.IsLeader)
             throw new RpcException(RpcCode.FailedPrecondition, "not leader for distribution catalog");
         var stored = await ReadAsync();

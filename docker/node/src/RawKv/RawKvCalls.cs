@@ -24,6 +24,9 @@ internal sealed class RawKvCalls(
 
     public Func<ReadOnlyMemory<byte>, bool> ScanShows { get; init; } = _ => true;
 
+    /// <summary>Whether a failed write gets upstream's fixed status in place of its cause.</summary>
+    public bool HidesCauses { get; init; }
+
     public override async Task<RawGetResponse> RawGet(RawGetRequest request, ServerCallContext context) =>
         await read(RawCommands.RowOf(request.Key.Span), () => AskLeaderAsync(request.Key)) is { } found
             ? new RawGetResponse { Exists = true, Value = ByteString.CopyFrom(found) }
@@ -60,6 +63,19 @@ internal sealed class RawKvCalls(
         await store.RunAsync(RawCommands.Get, key.Memory) is { IsEmpty: false } found ? found[1..].ToArray() : null;
 
     private async Task<bool> WriteAsync<T>(
+        Func<Task> write, Func<RawKV.RawKVClient, CallOptions, AsyncUnaryCall<T>> forward, ServerCallContext context)
+    {
+        try
+        {
+            return await RouteAsync(write, forward, context);
+        }
+        catch (Transport.Rpc.RpcException e) when (HidesCauses)
+        {
+            throw UpstreamWriteErrors.Hide(e);
+        }
+    }
+
+    private async Task<bool> RouteAsync<T>(
         Func<Task> write, Func<RawKV.RawKVClient, CallOptions, AsyncUnaryCall<T>> forward, ServerCallContext context)
     {
         var status = group.Status;

@@ -7,9 +7,7 @@ using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.RawKv;
 
-/// <summary>
-/// Runs the <see cref="RawCommands"/>. Like upstream, it reports every failure with the status Unknown.
-/// </summary>
+/// <summary>Runs the <see cref="RawCommands"/>, and reports every failure with the status Unknown.</summary>
 internal sealed class RawStore(CommandRouter router)
 {
     /// <summary>What requests wait for, since their port opens before those of other clients.</summary>

@@ -65,7 +65,7 @@ internal sealed class S3Server(
             {
                 InnerEnd.Done => dialect.Done(S3Answer.Decode(answer.Reply)),
                 InnerEnd.Refused => throw S3Exception.Parse(answer.Error),
-                _ => dialect.Failed(answer, path),
+                _ => dialect.Failed(answer, operation, path),
             };
         }
         catch (S3Exception e)

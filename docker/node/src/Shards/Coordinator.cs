@@ -31,6 +31,8 @@ internal sealed class Coordinator(
     /// <summary>A planted defect's lock-based commit protocol; null on a correct node.</summary>
     public ILockingCommit? Locks { get; init; }
 
+    public ulong GroupOfKey(ReadOnlySpan<byte> key) => map.GroupOf([.. "!redis|str|"u8, .. key]);
+
     public async Task<ReadOnlyMemory<byte>> ExecuteAsync(Request request, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

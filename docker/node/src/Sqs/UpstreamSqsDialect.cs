@@ -5,7 +5,7 @@ namespace Elastickv.Node.Sqs;
 /// <summary>
 /// Formats SQS errors as upstream does. Behavioral differences are in <see cref="UpstreamOperations"/>.
 /// </summary>
-internal sealed class UpstreamSqsDialect() : UpstreamJsonDialect("ServiceUnavailable", "InternalFailure")
+internal sealed class UpstreamSqsDialect() : UpstreamJsonDialect("service unavailable", "InternalFailure")
 {
     protected override (string Type, string Message) Reword(string type, string message) => type switch
     {

@@ -72,6 +72,10 @@ public sealed class KestrelEndpoint : IAsyncDisposable
         LocalEndPoint = new IPEndPoint(endPoint.Address, BoundPort(_application));
     }
 
+    /// <summary>Closes the port and waits for open connections to end. Cancellation resets the rest.</summary>
+    internal Task DrainAsync(CancellationToken cancellationToken) =>
+        _application?.StopAsync(cancellationToken) ?? Task.CompletedTask;
+
     public async ValueTask DisposeAsync()
     {
         if (_application is not null)

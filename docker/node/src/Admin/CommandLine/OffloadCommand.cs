@@ -69,6 +69,8 @@ internal static class OffloadCommand
             throw new RefusalException($"{data}: destination already exists");
         var peers = flags.String("peers").Split(',').Select(ParsePeer).OrderBy(peer => peer.NodeId).ToList();
         var manifest = JsonNode.Parse(File.ReadAllBytes(Path.Join(root, flags.String("manifest-key"))));
+        RequireExpected(flags, "expect-group", Field(manifest, "group_id"));
+        RequireExpected(flags, "expect-source-cluster", Field(manifest, "source_cluster"));
         var (index, term) = ((ulong)Field(manifest, "snapshot_index"), (ulong)Field(manifest, "snapshot_term"));
         var payload = Field(manifest, "payload");
         var source = Path.Join(root, (string?)Field(payload, "key"));
@@ -105,6 +107,8 @@ internal static class OffloadCommand
         flags.AddString("source-cluster", "", "publish: a name for the manifest");
         flags.AddString("manifest-key", "", "restore: the manifest's key in the store");
         flags.AddString("peers", "", "restore: the new members, id=host:port,...");
+        flags.AddString("expect-group", "", "restore: refuse a manifest of another Raft group");
+        flags.AddString("expect-source-cluster", "", "restore: refuse a manifest of another cluster");
         return flags;
     }
 
@@ -115,6 +119,12 @@ internal static class OffloadCommand
         if (Array.Find(required, name => flags.String(name).Length == 0) is { } missing)
             throw new UsageException($"--{missing} is required");
         return flags.String("store") == "local" ? flags : throw new UsageException("--store must be local");
+    }
+
+    private static void RequireExpected(GoFlags flags, string flag, JsonNode found)
+    {
+        if (flags.String(flag) is { Length: > 0 } expected && expected != found.ToString())
+            throw new RefusalException($"--{flag} is {expected}, but the manifest has {found}: name another manifest");
     }
 
     private static PersistedPeer ParsePeer(string text) => text.Split('=') is [{ Length: > 0 } id, var address]

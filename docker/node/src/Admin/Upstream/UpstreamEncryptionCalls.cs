@@ -19,6 +19,7 @@ internal sealed class UpstreamEncryptionCalls(
             EncryptionCapable = report.EncryptionCapable,
             SidecarPresent = report.SidecarPresent,
             FullNodeId = state.HasSidecarPath ? report.FullNodeId : 0,
+            StorageEnvelopeV2Capable = true,
         };
     }
 

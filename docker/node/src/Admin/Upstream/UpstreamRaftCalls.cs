@@ -11,7 +11,7 @@ using ServerCallContext = Grpc.Core.ServerCallContext;
 namespace Elastickv.Node.Admin.Upstream;
 
 /// <summary>RaftAdmin as the real elastickv serves it: its states, its preconditions and its errors.</summary>
-internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gate, TimeProvider time)
+internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gate, MemberProbe probe, TimeProvider time)
     : RaftAdmin.RaftAdminBase
 {
     private const string NotLeader = "etcd raft engine is not leader";
@@ -43,22 +43,29 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
     public override Task<ChangeResponse> AddLearner(RaftAdminAddLearnerRequest request, ServerCallContext context) =>
         AddAsync(new GroupMember(request.Id, request.Address, IsLearner: true), request.PreviousIndex, context);
 
-    public override Task<ChangeResponse> PromoteLearner(
+    public override async Task<ChangeResponse> PromoteLearner(
         RaftAdminPromoteLearnerRequest request, ServerCallContext context)
     {
+        var address = Find(consensus.Status, RequireId(request.Id))?.Address
+            ?? throw Refuse("promotion capability check requires a configured member address");
+        await probe.AskAsync(address, context.CancellationToken);
+        if (request is { MinAppliedIndex: 0, SkipMinAppliedCheck: false })
+            throw Refuse("etcd raft promote-learner requires min_applied_index>0 unless skip_min_applied_check is set");
         var member = RequireMember(request.Id, request.PreviousIndex);
         if (!member.IsLearner)
             throw Refuse($"id=\"{request.Id}\": etcd raft promote-learner target is not a learner");
-        if (request is { MinAppliedIndex: 0, SkipMinAppliedCheck: false })
-            throw Refuse("etcd raft promote-learner requires min_applied_index>0 unless skip_min_applied_check is set");
-        var least = request.SkipMinAppliedCheck ? 0 : request.MinAppliedIndex;
+
+        // Even a caller that skips the check gets no voter that lacks what is committed.
+        var status = consensus.Status;
+        var least = Math.Max(
+            request.MinAppliedIndex == 0 ? status.CommitIndex : request.MinAppliedIndex, status.ConfigurationIndex);
         var change = new MembershipChange(ConfChangeType.AddVoter, member, request.PreviousIndex, least);
-        return ChangeAsync(gate.AdmitAsync, change, context.CancellationToken);
+        return await ChangeAsync(gate.AdmitAsync, change, context.CancellationToken);
     }
 
     public override Task<ChangeResponse> RemoveServer(RaftAdminRemoveServerRequest request, ServerCallContext context)
     {
-        var member = RequireMember(request.Id, request.PreviousIndex) with { Address = "" };
+        var member = RequireMember(RequireId(request.Id), request.PreviousIndex) with { Address = "" };
         var change = new MembershipChange(ConfChangeType.Remove, member, request.PreviousIndex);
         return ChangeAsync(gate.ChangeAsync, change, context.CancellationToken);
     }
@@ -108,27 +115,30 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
     private static GroupMember? Find(GroupStatus status, string id) =>
         status.Members.FirstOrDefault(member => member.Id == id);
 
+    private static string RequireId(string id) =>
+        id.Length > 0 ? id : throw new RpcException(RpcCode.InvalidArgument, "id is required");
+
     private static RpcException NotConfigured(string id) => Refuse($"id=\"{id}\": etcd raft peer is not configured");
 
     private static RpcException Refuse(string message) => new(RpcCode.FailedPrecondition, message);
 
     /// <summary>Adds a member. Adding a voter as a learner demotes it; an identical member is a no-op.</summary>
-    private Task<ChangeResponse> AddAsync(GroupMember newcomer, ulong previousIndex, ServerCallContext context)
+    private async Task<ChangeResponse> AddAsync(GroupMember newcomer, ulong previousIndex, ServerCallContext context)
     {
         if (newcomer.Id.Length == 0 || newcomer.Address.Length == 0)
             throw new RpcException(RpcCode.InvalidArgument, "id and address are required");
         MembershipMethods.Newcomer(newcomer.Id, newcomer.Address);
+        await probe.RequireNewcomerAsync(newcomer, context.CancellationToken);
         var status = RequireLeader(previousIndex);
         if (Find(status, newcomer.Id) == newcomer)
-            return Task.FromResult(new ChangeResponse { Index = status.ConfigurationIndex });
+            return new ChangeResponse { Index = status.ConfigurationIndex };
         var type = newcomer.IsLearner ? ConfChangeType.AddLearner : ConfChangeType.AddVoter;
-        return ChangeAsync(
+        return await ChangeAsync(
             gate.AdmitAsync, new MembershipChange(type, newcomer, previousIndex), context.CancellationToken);
     }
 
-    private GroupMember RequireMember(string id, ulong previousIndex) => id.Length == 0
-        ? throw new RpcException(RpcCode.InvalidArgument, "id is required")
-        : Find(RequireLeader(previousIndex), id) ?? throw NotConfigured(id);
+    private GroupMember RequireMember(string id, ulong previousIndex) =>
+        Find(RequireLeader(previousIndex), id) ?? throw NotConfigured(id);
 
     private GroupStatus RequireLeader(ulong previousIndex)
     {
@@ -149,7 +159,7 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
         {
             var index = await make(change, cancellationToken);
 
-            // The status shows the change only after the snapshot that follows it.
+            // The status shows the change only after the snapshot for a newcomer.
             while (consensus.Status is { Role: not "shutdown" } status && status.ConfigurationIndex < index)
                 await Task.Delay(StatusPoll, time, cancellationToken);
             return new ChangeResponse { Index = index };

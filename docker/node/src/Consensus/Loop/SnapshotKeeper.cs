@@ -33,14 +33,16 @@ internal sealed class SnapshotKeeper(
 
     /// <summary>
     /// Starts a background snapshot once enough entries have been applied. If so configured, takes one synchronously
-    /// after a membership change.
+    /// when a member that the newest snapshot predates has nothing yet.
     /// </summary>
     public void TakeIfDue(ulong membershipIndex)
     {
-        var isUrgent = tuning.SnapshotsMembershipChanges
+        var isUrgent = tuning.SnapshotsForNewcomers
+            && core.Role == Role.Leader
             && membershipIndex > core.Snapshot.Index
             && membershipIndex <= core.Applied
-            && core.TermAt(membershipIndex) > InitialState.FoundingTerm;
+            && core.TermAt(membershipIndex) > InitialState.FoundingTerm
+            && core.Members.Any(member => member.Id != core.Id && member.Match == 0);
         var isDue = !_isWriting && core.Applied >= _lastTaken + tuning.SnapshotCount;
         if (!(isUrgent || isDue) || core.DescribeSnapshot() is not { } metadata)
             return;
@@ -144,7 +146,7 @@ internal sealed class SnapshotKeeper(
         if (leader is not null && cipher is not null && steps.Judge(received, cipher) is not null)
         {
             // A wiped member may have sealed values before. Only its rows in the snapshot tell under which epochs.
-            if (tuning.SnapshotsMembershipChanges && !cipher.Sidecar.IsBootstrapped && state.AppliedIndex == 0)
+            if (tuning.SnapshotsForNewcomers && !cipher.Sidecar.IsBootstrapped && state.AppliedIndex == 0)
                 cipher.BeginEpoch(
                     RegisteredEpochs.FirstUnused(received, cipher.Identity), leader.RaftEnvelopeCutoverIndex != 0);
             SidecarCatchUp.Apply(cipher, leader);

@@ -47,7 +47,9 @@ internal static class UpstreamExit
             .. HaltLines(halt, options),
             $"failed to serve: raft group 1 engine stopped: {UpstreamErrorText.Halt(halt, options.SidecarPath)}",
         ],
-        EncryptionException { Error: EncryptionError.KekLoadFailed } => [KekRefusal(options.KekFile) ?? error.Message],
+        EngineStoppedException { InnerException: { } cause } => [ShutdownLine(cause.Message, options), error.Message],
+        EncryptionException { Error: EncryptionError.KekLoadFailed, InnerException: { } cause } =>
+            [$"failed to load KEK source: {KekRefusal(cause, options)}"],
         EncryptionException refusal =>
         [
             .. UpstreamErrorText.IsHalt(refusal) ? HaltLines(refusal, options) : [],
@@ -60,8 +62,7 @@ internal static class UpstreamExit
         _ => [error.Message],
     };
 
-    /// <summary>Formats upstream's engine shutdown log line.</summary>
-    public static string ShutdownLine(string error, NodeOptions options) =>
+    private static string ShutdownLine(string error, NodeOptions options) =>
         $"ERROR etcd raft engine shutting down due to error node_id={options.RaftId} "
         + $"raft_node_id={NodeIdentity.Of(options.RaftId).FullId} err={Quote(error)}";
 
@@ -79,10 +80,16 @@ internal static class UpstreamExit
         ];
     }
 
-    private static string? KekRefusal(string path)
+    private static string KekRefusal(Exception cause, NodeOptions options) =>
+        cause.Message.Contains(KekEnvironment.VariableName, StringComparison.Ordinal)
+        && options.KekFile.Length + options.KekUri.Length > 0
+            ? $"kek: configure exactly one of --kekFile, --kekUri, or {KekEnvironment.VariableName}"
+            : (options.KekFile.Length > 0 ? KekFileRefusal(options.KekFile) : null) ?? cause.Message;
+
+    private static string? KekFileRefusal(string path)
     {
         const UnixFileMode GroupAndWorld = (UnixFileMode)0b000_111_111;
-        var failed = $"failed to load KEK from {path}: ";
+        var failed = $"kek: load file \"{path}\": ";
         if (!Path.Exists(path))
             return $"{failed}kek: open \"{path}\": open {path}: no such file or directory";
         if (OperatingSystem.IsWindows())

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
+using Elastickv.Node.Redis.Requests;
 
 namespace Elastickv.Node.Redis.Configuration;
 
@@ -60,10 +61,8 @@ public sealed record RedisServerOptions
     /// </summary>
     internal TimeSpan? InnerForwardLimit { get; init; }
 
-    /// <summary>
-    /// The number of retries of a forwarded command that had no effect, before looking up the leader again.
-    /// </summary>
-    internal int ForwardRetries { get; init; }
+    /// <summary>Receives a request of another protocol that met an undecryptable row here, and the error.</summary>
+    internal Action<Arguments, string> InnerReadFailed { get; init; } = (_, _) => { };
 
     /// <summary>Whether writes wait, instead of failing, while Raft log encryption is being switched on.</summary>
     internal bool WaitsForCutover { get; init; } = true;
@@ -73,6 +72,9 @@ public sealed record RedisServerOptions
 
     /// <summary>Formats the reason in a NOTLEADER error.</summary>
     internal Func<string, string> NotLeaderReason { get; init; } = reason => reason;
+
+    /// <summary>The error for a request that was forwarded to a node that does not lead.</summary>
+    internal string LeaderRefusal { get; init; } = ErrorReplies.LeaderNotFound;
 
     /// <summary>A planted defect's write interceptor; null on a correct node.</summary>
     internal WriteInterceptor? Interceptor { get; init; }

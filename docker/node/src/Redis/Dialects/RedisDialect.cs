@@ -39,6 +39,12 @@ internal class RedisDialect
     /// <summary>The error with which the leader refuses a whole transaction, or null if it runs.</summary>
     public virtual string? FindTransactionError(IReadOnlyList<Arguments> commands) => null;
 
+    /// <summary>The error with which a node of several Raft groups refuses a request, or null if it runs.</summary>
+    public virtual string? FindGroupError(RoutedRequest request, Func<ReadOnlySpan<byte>, ulong> groupOfKey) => null;
+
+    /// <summary>The text that a client gets for a failure of the cluster.</summary>
+    public virtual string Reword(RoutedRequest request, RouteOutcome failure) => failure.ErrorText;
+
     /// <summary>Whether a follower forwards the command to the leader.</summary>
     public virtual bool Forwards(CommandSpec spec) => true;
 

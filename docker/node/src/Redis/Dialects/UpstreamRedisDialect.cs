@@ -13,7 +13,10 @@ internal sealed class UpstreamRedisDialect : RedisDialect
 {
     private const int SlotsPerCpu = 2, ConnectionsPerClient = 512, LongestName = 64;
 
-    /// <summary>The timeout used when a blocking command specifies no timeout or a timeout of 0.</summary>
+    private const string OutcomeUnknown = "ERR operation outcome unknown";
+    private const string FenceUnavailable = "ERR read fence unavailable";
+
+    /// <summary>The timeout used when a blocking command specifies a timeout of 0.</summary>
     private const double LongestWaitSeconds = 30;
 
     private static readonly FrozenSet<string> Heavy = Names(
@@ -22,6 +25,12 @@ internal sealed class UpstreamRedisDialect : RedisDialect
 
     private static readonly FrozenSet<string> Transactional =
         Names("set get del exists incr hset hmset rpush lrange zincrby expire pexpire");
+
+    /// <summary>The commands that read from a transaction's snapshot, even without MULTI.</summary>
+    private static readonly FrozenSet<string> Snapshotted = Names("set incr hset hmset rpush lrange xadd");
+
+    /// <summary>The commands whose snapshot also covers an old form of a list's rows.</summary>
+    private static readonly FrozenSet<string> CoverOldLists = Names("set incr del expire pexpire rpush lrange");
 
     private static readonly FrozenSet<string> Unkeyed = Names(
         "ping info select command client hello publish subscribe");
@@ -39,7 +48,7 @@ internal sealed class UpstreamRedisDialect : RedisDialect
             WaitsForCutover = false,
             ForwardLimit = TimeSpan.FromSeconds(3),
             InnerForwardLimit = options.CommandLimit,
-            ForwardRetries = 3,
+            LeaderRefusal = "NOTLEADER leader unavailable",
             NotLeaderReason = reason => reason switch
             {
                 "leader not found" => reason,
@@ -80,21 +89,44 @@ internal sealed class UpstreamRedisDialect : RedisDialect
         .Select(name => $"ERR unsupported command '{name.ToUpperInvariant()}'")
         .FirstOrDefault();
 
+    /// <summary>
+    /// Refuses a snapshot over several groups. Each snapshot covers some internal rows, so only keys in the group of
+    /// those can have one. The old rows of a list are routed as if their key began with <c>d|</c>.
+    /// </summary>
+    public override string? FindGroupError(RoutedRequest request, Func<ReadOnlySpan<byte>, ulong> groupOfKey)
+    {
+        ulong home = groupOfKey("!"u8);
+        bool spansGroups = request.Commands.Any(command => Text(command[0]) is var name
+            && (request.IsMulti ? Transactional : Snapshotted).Contains(name)
+            && (Keys(command).Any(key => groupOfKey(command[key]) != home)
+                || (CoverOldLists.Contains(name) && groupOfKey("d|"u8) != home)));
+        return spansGroups ? "cross-group snapshot requires readWatermarkAdvance on every peer" : null;
+    }
+
+    /// <summary>Hides a lost leadership, a timeout and any failure of the connection to the leader.</summary>
+    public override string Reword(RoutedRequest request, RouteOutcome failure) => failure.ErrorText switch
+    {
+        ErrorReplies.DeadlineExceeded when request.IsRead => FenceUnavailable,
+        var error when ErrorReplies.FindNetworkError(error) is not null => OutcomeUnknown,
+        var error => failure.IsOpen || ErrorReplies.IsDefinite(error) ? error : OutcomeUnknown,
+    };
+
     public override bool Forwards(CommandSpec spec) => !spec.IsScript;
 
     public override bool IsHeavy(CommandSpec spec) => Heavy.Contains(spec.Name);
 
-    public override double WaitSeconds(double? seconds) => seconds is null or 0 ? LongestWaitSeconds : seconds.Value;
+    public override double WaitSeconds(double? seconds) => seconds is 0 ? LongestWaitSeconds : seconds ?? 0;
 
     /// <summary>
     /// Re-encodes a reply as upstream's follower does: statuses become bulk strings, and a failed EXEC's error is
-    /// repeated for each command.
+    /// repeated for each command, unless it concerns the cluster.
     /// </summary>
     public override ReadOnlyMemory<byte> Relay(RoutedRequest request, ReadOnlyMemory<byte> reply)
     {
         ReadOnlySpan<byte> rest = reply.Span;
         using var relayed = new RespWriter(int.MaxValue);
-        if (request.IsMulti && rest[0] == '-' && !rest.StartsWith("-BUSY "u8) && !rest.StartsWith("-NOTLEADER "u8))
+        if (request.IsMulti && rest[0] == '-'
+            && RouteOutcome.Done(reply).ErrorText is not (ErrorReplies.Busy or OutcomeUnknown or FenceUnavailable))
         {
             relayed.Array(request.Commands.Count);
             for (int i = 0; i < request.Commands.Count; i++)
@@ -138,6 +170,10 @@ internal sealed class UpstreamRedisDialect : RedisDialect
 
         return length;
     }
+
+    /// <returns>The positions of the keys in a command that MULTI takes.</returns>
+    private static IEnumerable<int> Keys(Arguments command) =>
+        Enumerable.Range(1, CommandTable.Find(command[0])!.HasManyKeys ? command.Count - 1 : 1);
 
     private static string Info(string role, string leader) =>
         $"# Server\r\nredis_version:7.2.0\r\nloading:0\r\nrole:{role}\r\n\r\n"

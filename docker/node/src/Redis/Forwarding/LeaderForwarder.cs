@@ -83,6 +83,7 @@ internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, R
     }
 
     /// <summary>Classifies the leader's reply. Only NOTPROPOSED permits a retry.</summary>
-    private static RouteOutcome Classify(ReadOnlySpan<byte> reply) =>
-        reply.StartsWith("-NOTPROPOSED "u8) ? RouteOutcome.NotDone(ErrorReplies.LeaderNotFound) : RouteOutcome.Done(reply.ToArray());
+    private RouteOutcome Classify(ReadOnlySpan<byte> reply) => reply.StartsWith("-NOTPROPOSED "u8)
+        ? RouteOutcome.NotDone(options.LeaderRefusal)
+        : RouteOutcome.Done(reply.ToArray());
 }

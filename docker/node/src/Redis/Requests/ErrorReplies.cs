@@ -24,6 +24,11 @@ internal static class ErrorReplies
     /// <summary>Whether an error reply says that the command had no effect.</summary>
     public static bool IsDefinite(string error) => !error.StartsWith("NOTLEADER", StringComparison.Ordinal) && !error.Contains("context deadline exceeded", StringComparison.Ordinal);
 
+    /// <summary>Whether an error comes from a row that did not decrypt.</summary>
+    public static bool IsOfStore(string error) =>
+        error.StartsWith("ERR store: ", StringComparison.Ordinal)
+        || error.StartsWith("ERR encryption: ", StringComparison.Ordinal);
+
     public static string WithoutCode(string error) => error[(error.IndexOf(' ', StringComparison.Ordinal) + 1)..];
 
     /// <summary>Translates a forwarding connection error to Go's network error text; null for other errors.</summary>
@@ -35,7 +40,6 @@ internal static class ErrorReplies
             bool isBroken = error.Split(": ")[^1] is "EOF" or "Connection reset by peer" or "Broken pipe";
             return isBroken ? "EOF" : WithoutCode(error);
         }
-
 
         if (error.StartsWith($"{DeadlineExceeded}: leader ", StringComparison.Ordinal))
             return "i/o timeout";

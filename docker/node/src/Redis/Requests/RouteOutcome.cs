@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Elastickv.Node.Redis.Requests;
 
 /// <summary>The result of one attempt to execute or forward a request.</summary>
@@ -8,6 +10,9 @@ internal readonly record struct RouteOutcome(ReadOnlyMemory<byte> Reply, string?
 {
     /// <summary>Whether the client gets an error, from the cluster or from the command.</summary>
     public bool IsError => Error is not null || Reply.Span.StartsWith("-"u8);
+
+    /// <summary>The error, its code first. Valid if <see cref="IsError"/>.</summary>
+    public string ErrorText => Error ?? Encoding.UTF8.GetString(Reply.Span[1..]).TrimEnd();
 
     public static RouteOutcome Done(ReadOnlyMemory<byte> reply) => new(reply, null, IsOpen: false);
 

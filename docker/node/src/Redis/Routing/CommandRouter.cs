@@ -21,8 +21,6 @@ internal sealed class CommandRouter(
     TimeProvider time,
     CancellationToken stopping)
 {
-    private const int FirstBackoffMs = 8;
-
     /// <summary>The concurrency limit for expensive commands, whether routed or read locally.</summary>
     public HeavySlots Slots { get; } = new(options.HeavyCommandSlots);
 
@@ -34,6 +32,9 @@ internal sealed class CommandRouter(
 
     public async Task<RouteOutcome> RouteAsync(RoutedRequest request)
     {
+        if (options.Shards is { } shards && dialect.FindGroupError(request, shards.GroupOfKey) is { } refusal)
+            return RouteOutcome.Failed(refusal);
+
         // A transaction takes its slot at the leader only.
         bool isHeavy = (!request.IsMulti || Status.IsLeader)
             && request.Commands.Any(command => CommandTable.Find(command[0]) is { } spec && dialect.IsHeavy(spec));
@@ -47,7 +48,7 @@ internal sealed class CommandRouter(
                 : await AskAsync(request);
             return outcome.Error is null || request.IsInner
                 ? outcome
-                : outcome with { Error = options.Seams.ErrorText(outcome.Error) };
+                : outcome with { Error = options.Seams.ErrorText(dialect.Reword(request, outcome)) };
         }
         finally
         {
@@ -58,8 +59,11 @@ internal sealed class CommandRouter(
 
     /// <summary>Executes a non-Redis request at the leader, as an internal command.</summary>
     /// <param name="refusal">The code that errors of the command itself begin with, and a space.</param>
-    public async Task<InnerAnswer> CallAsync(CommandSpec command, Arguments words, string refusal) =>
-        InnerAnswer.Of(await AskAsync(RoutedRequest.ForInner(command, words, isForwarded: false)), refusal);
+    public async Task<InnerAnswer> CallAsync(CommandSpec command, Arguments words, string refusal)
+    {
+        var request = RoutedRequest.ForInner(command, words, isForwarded: false);
+        return InnerAnswer.Of(await AskAsync(request), refusal) with { IsRead = request.IsRead };
+    }
 
     private async Task<RouteOutcome> AskAsync(RoutedRequest request)
     {
@@ -91,11 +95,7 @@ internal sealed class CommandRouter(
     {
         GroupStatus status = consensus.Status;
         if (status.IsLeader)
-        {
-            return request.IsMulti && dialect.FindTransactionError(request.Commands) is { } error
-                ? RouteOutcome.Failed(error)
-                : await local.AttemptAsync(request, cancellationToken);
-        }
+            return await LeadAsync(request, cancellationToken);
 
         if (!request.IsMulti && CommandTable.Find(request.Commands[0][0]) is { } spec && !dialect.Forwards(spec))
             return local.RefuseScript(request.Commands[0]);
@@ -111,16 +111,22 @@ internal sealed class CommandRouter(
             : RouteOutcome.Failed(ErrorReplies.LeaderAddressUnknown(leader));
     }
 
+    private async Task<RouteOutcome> LeadAsync(RoutedRequest request, CancellationToken cancellationToken)
+    {
+        if (request.IsMulti && dialect.FindTransactionError(request.Commands) is { } refusal)
+            return RouteOutcome.Failed(refusal);
+
+        RouteOutcome outcome = await local.AttemptAsync(request, cancellationToken);
+        if (request.IsInner && outcome.IsError && outcome.ErrorText is var error && ErrorReplies.IsOfStore(error))
+            options.InnerReadFailed(request.Commands[0], ErrorReplies.WithoutCode(error));
+
+        return outcome;
+    }
+
     private async Task<RouteOutcome> ForwardAsync(
         string address, RoutedRequest request, CancellationToken cancellationToken)
     {
         RouteOutcome outcome = await forwarder.AttemptAsync(address, request, cancellationToken);
-        for (int retry = 0; outcome.IsOpen && retry < options.ForwardRetries; retry++)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(FirstBackoffMs << retry), time, CancellationToken.None);
-            outcome = await forwarder.AttemptAsync(address, request, cancellationToken);
-        }
-
         return outcome.Error is null && !request.IsInner
             ? RouteOutcome.Done(dialect.Relay(request, outcome.Reply))
             : outcome;

@@ -60,7 +60,7 @@ internal sealed class LocalLeader(
 
     /// <summary>Returns NOSCRIPT or NOTLEADER for a script on a follower that does not forward scripts.</summary>
     public RouteOutcome RefuseScript(Arguments command) =>
-        RouteOutcome.Failed(
+        RouteOutcome.NotDone(
             _scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
 
     private Task<RouteOutcome> RunAsync(RoutedRequest request, CancellationToken cancellationToken) =>

@@ -40,7 +40,7 @@ internal class S3Dialect
     public virtual S3Answer Refused(S3Exception error, string[] path) => S3Answer.Of(error);
 
     /// <summary>Builds the response to a cluster failure with a definite or unknown outcome.</summary>
-    public virtual S3Answer Failed(InnerAnswer answer, string[] path) =>
+    public virtual S3Answer Failed(InnerAnswer answer, string operation, string[] path) =>
         S3Answer.Of(
             answer.End == InnerEnd.NotDone ? S3Exception.NotDone(answer.Error) : S3Exception.Unknown(answer.Error));
 }

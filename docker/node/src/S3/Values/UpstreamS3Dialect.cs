@@ -42,11 +42,15 @@ internal sealed class UpstreamS3Dialect : S3Dialect
     public override S3Answer Refused(S3Exception error, string[] path) =>
         Error(error.Status, error.Code, Messages.GetValueOrDefault(error.Code, error.Message), path);
 
-    public override S3Answer Failed(InnerAnswer answer, string[] path) => answer.Error switch
+    public override S3Answer Failed(InnerAnswer answer, string operation, string[] path) => answer.Error switch
     {
+        ErrorReplies.RetryLimit when operation is "CompleteMultipartUpload" =>
+            Error(503, "SlowDown", "conflicting operation in progress; retry with backoff", path),
         ErrorReplies.RetryLimit =>
             Error(409, "OperationAborted", "conflicting conditional operation in progress", path),
         ErrorReplies.LeaderNotFound => Error(503, "ServiceUnavailable", "leader not found", []),
+        _ when answer is { End: InnerEnd.Unknown, IsRead: false } && ErrorReplies.FindNetworkError(answer.Error) is null
+            => Error(409, "OperationOutcomeUnknown", "Operation outcome unknown", []),
         _ => Error(500, "InternalError", "internal error", []),
     };
 

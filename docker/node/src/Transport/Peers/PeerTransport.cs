@@ -21,6 +21,7 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
     private readonly Func<Message, string, CancellationToken, Task<bool>> _acceptSnapshot;
     private readonly ConcurrentDictionary<(ulong Peer, string Address), Lazy<PeerSender>> _senders = new();
     private readonly CancellationTokenSource _stop = new();
+    private volatile bool _isHalted;
 
     /// <param name="self">This node's id.</param>
     /// <param name="electionMs">Its election timeout, in milliseconds, for its peers.</param>
@@ -69,11 +70,21 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
         _receiver.SnapshotSent(message.To, arrived);
     });
 
+    /// <summary>Closes the outgoing streams. An incoming one ends at its next message.</summary>
+    internal async Task HaltAsync()
+    {
+        _isHalted = true;
+        foreach (var peer in _senders.Keys)
+        {
+            if (_senders.TryRemove(peer, out var sender))
+                await sender.Value.DisposeAsync();
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        foreach (var sender in _senders.Values)
-            await sender.Value.DisposeAsync();
+        await HaltAsync();
         _snapshots.Dispose();
         _stop.Dispose();
     }
@@ -110,7 +121,7 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
             while (MessageCodec.TryTakeFrame(ref buffer, out var body))
                 _receiver.Receive(MessageCodec.Read(body, hello.From, hello.To));
             input.AdvanceTo(buffer.Start, buffer.End);
-            if (read.IsCompleted)
+            if (read.IsCompleted || _isHalted)
                 return;
         }
     }

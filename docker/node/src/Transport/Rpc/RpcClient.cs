@@ -9,7 +9,7 @@ public sealed class RpcClient : IDisposable
     /// <summary>The header that marks a call of one node to another.</summary>
     internal const string PeerHeader = "x-elastickv-peer";
 
-    private static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(2);
+    internal static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(2);
 
     // Passing an HttpClient instead of a handler avoids gRPC's reconnect backoff after a member was down.
     private readonly HttpClient _http = new(new SocketsHttpHandler
