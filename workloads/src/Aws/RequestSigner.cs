@@ -4,10 +4,7 @@ using Amazon.Runtime.Internal.Auth;
 
 namespace Elastickv.Jepsen.Workloads.Aws;
 
-/// <summary>
-/// Signs S3 and SQS requests with fixed test credentials, replacing the .NET SDK's signature, because elastickv accepts
-/// only the headers that Go's SDK signs (U-79).
-/// </summary>
+/// <summary>Signs S3 and SQS requests with fixed test credentials, whether the SDK or a table built them.</summary>
 internal static class RequestSigner
 {
     private const string AccessKey = "none", SecretKey = "none", Region = "us-east-1";

@@ -33,9 +33,6 @@ internal abstract record ClusterStep
     {
         public DiskEdit? Edit { get; init; }
 
-        /// <summary>Whether the sidecar's index is first raised to the snapshot's, to get past U-04.</summary>
-        public bool RaisesIndex { get; init; } = true;
-
         /// <summary>Whether the other nodes stay down.</summary>
         public bool IsAlone { get; init; }
 

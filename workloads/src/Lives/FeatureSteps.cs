@@ -61,7 +61,7 @@ internal static class FeatureSteps
         ["resync-sidecar", .. var rest] when ParseDamage(rest) is var (words, edit) => Create(
             name,
             $"stop the follower, resync its sidecar{words}, and start it",
-            new FeatureStep.Resync(Usual with { Edit = edit, RaisesIndex = false })) with
+            new FeatureStep.Resync(Usual with { Edit = edit })) with
         {
             NeedsPair = true,
             TriggerName = "restart resynced",

@@ -49,7 +49,7 @@ internal static class FileEdits
             Path = isCopy ? Temporary : SidecarPath,
         };
 
-    public static DiskImage RewriteSidecar(DiskImage image, Func<byte[], byte[]> change, bool isCopy = false)
+    private static DiskImage RewriteSidecar(DiskImage image, Func<byte[], byte[]> change, bool isCopy = false)
     {
         if (SidecarFile.Of(image) is not { } file || DecodedDisk.ReadSidecar(image) is null)
             return image;

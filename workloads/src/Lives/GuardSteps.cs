@@ -172,8 +172,7 @@ internal static class GuardSteps
     private static LifeStep CreateStart(string name, string[] words) => Create(
         name,
         string.Join(' ', ["start", .. words.Select(word => Options[word].Meaning)]) + ", and write two values",
-        words.Aggregate(
-            new Restart(new StartChange()) { RaisesIndex = false }, (start, word) => Options[word].Apply(start)),
+        words.Aggregate(new Restart(new StartChange()), (start, word) => Options[word].Apply(start)),
         words.Any(word => Options[word].IsFault)) with
     {
         Writes = true,

@@ -164,12 +164,12 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var after = guard?.Phase.Depth ?? -1;
         var trials = await _replays.RunStepsAsync(life, after, lane, MayBeDisturbed, Stop)
             ?? await _replays.RunStepsAsync(life, after, lane, _ => false, Stop);
-        var last = trials![^1];
+        List<LifeTrial> first = [.. trials!];
         _ = _work.Start(async () =>
         {
             await CheckAsync(trials);
             if (guard is not null)
-                Coverage.AddCase(guard, last);
+                Coverage.AddCase(guard, first);
         });
 
         // Load cannot explain differences in over a third of the windows, so the retries stop there.

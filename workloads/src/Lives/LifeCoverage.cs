@@ -24,7 +24,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
     private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _unsupported = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
-    private int _equal, _decrypted, _longest, _cases, _skippedCases, _starved;
+    private int _equal, _decrypted, _longest, _cases, _skippedCases, _ruledOutCases, _starved;
     private double _caseSteps;
 
     public int Steps { get; private set; }
@@ -50,10 +50,12 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         }
     }
 
-    public void AddCase(GuardCase guard, LifeTrial last)
+    public void AddCase(GuardCase guard, IReadOnlyList<LifeTrial> trials)
     {
+        var last = trials[^1];
         lock (_lock)
         {
+            _ruledOutCases += trials.Any(trial => trial.Candidate.RefusesAbsentMember) ? 1 : 0;
             (_cases, _caseSteps) = (_cases + 1, _caseSteps + Weigh(guard));
             _skippedCases += last.Candidate.IsUnsupported ? 1 : 0;
             _lacking.UnionWith(last.Candidate.IsUnsupported ? [last.Candidate.Lacks ?? last.Life.Step.Name] : []);
@@ -94,6 +96,10 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
                 : null,
             _skippedCases > 0
                 ? $"{_skippedCases} guard cases need what the build or the driver lacks: {string.Join(", ", _lacking)}"
+                : null,
+            _ruledOutCases > 0
+                ? $"the guards behind the addition of an absent member, which the build rules out ({_ruledOutCases} "
+                    + "of the guard cases); its refusal was compared"
                 : null,
         ];
         var kinds = LifeSteps.All.Count(step => _taken.Contains(step.Name));

@@ -129,7 +129,6 @@ internal static class LifeOffers
         { Name: "restart" or "restart rotating" } when !life.IsWritten => "unwritten",
         { Name: "restart" } when life.World == Life.Lone => life.Parent!.Step.Verb,
         { Name: "restart" } when life.Phase is LifePhase.Encrypted => life.Step.Verb,
-        { Name: "restart raised" } => $"{life.IsWritten}",
         { Verb: "retire-storage" or "retire-raft" } => $"{life.Has("rewrite")} {life.Has("snapshot")}",
 
         // After a restart, a call carries an epoch other than 0, and so does a member's row in the registry.

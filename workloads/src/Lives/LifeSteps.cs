@@ -114,8 +114,7 @@ internal static class LifeSteps
         new(Life.Lone, "start one node", Usual, Never),
         new(Life.Groups, "start one node with two Raft groups", Usual, Never),
         new(Life.Pair, "start a leader, n1, and a follower, n2; each step ends with two writes", Usual, Never),
-        new("restart", "kill and restart", Usual with { RaisesIndex = false }, _ => 0),
-        new("restart raised", "restart with the sidecar's index raised to the snapshot's", Usual, AfterSnapshot),
+        new("restart", "kill and restart", Usual, _ => 0),
         new("restart rotating", "restart with --encryption-rotate-on-startup", Rotating, life => Early(life)),
         new("restart alone", "restart the follower without its leader", Usual with { IsAlone = true }, life =>
             life.Phase is LifePhase.Encrypted ? 0 : 1) { NeedsPair = true },
@@ -124,7 +123,7 @@ internal static class LifeSteps
             If(life.IsWritten, Late(life))),
         new("restart next-kek", "restart with only the next KEK", new Restart(new() { Keks = KekFiles.Next }), life =>
             If(life.Has(KeyVerb.Rewrap), Late(life))),
-        new("retry", "try the same start again", Usual with { RaisesIndex = false, Retries = true }, Never),
+        new("retry", "try the same start again", Usual with { Retries = true }, Never),
         new("undo", "restart with the undamaged files", Usual with { Repairs = true }, Never),
     ];
 
@@ -186,7 +185,7 @@ internal static class LifeSteps
         Edit("retired-key-dropped", "without an old key", file => SidecarEdits.Remove(SidecarEdits.FindOld(file)),
             LifeViolations.Unreadable),
 
-        // Only the life of U-127 takes this step.
+        // Only request files and the known issues take this step.
         Edit("storage-key-unset", "that names no active storage key", file => file["active"]?["storage"] = 0) with
         {
             Rank = Never,
@@ -258,7 +257,4 @@ internal static class LifeSteps
         If(
             !life.Has("join") && !life.Has("replace"),
             life.Phase is LifePhase.StorageOnly or LifePhase.Encrypted ? 0 : 1);
-
-    private static int? AfterSnapshot(Life life) =>
-        If(life.HasKeys && (life.Has("snapshot") || life.Has("join") || life.Has("replace")), Early(life));
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
-using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
@@ -82,7 +81,6 @@ internal abstract class MixedWorkload
     internal RequestKind KindOf(Invocation invocation) =>
         KindOf(CommandsOf(invocation), !OnlyReads(invocation)) with
         {
-            CarriesCanary = CarriesCanary(invocation),
             IsLarge = IsLarge(invocation),
             ImpliedKeys = ListImpliedKeys(invocation),
         };
@@ -92,14 +90,6 @@ internal abstract class MixedWorkload
 
     /// <inheritdoc cref="RequestKind.IsLarge"/>
     private protected virtual bool IsLarge(Invocation invocation) => false;
-
-    /// <summary>
-    /// Checks whether an operation is a blind write of a canary, whose reply is the same if it is executed twice.
-    /// </summary>
-    private bool CarriesCanary(Invocation invocation) =>
-        invocation.Function is FunctionName.Write or FunctionName.Put or FunctionName.Send
-        && Written(invocation.Key, invocation.Function, invocation.Value)
-            .Any(written => written.Value.Text?.StartsWith(CanaryCodec.Prefix, StringComparison.Ordinal) == true);
 
     protected static ArgumentException Unknown(Invocation invocation) => new($"the workload has no operation {invocation.Function}", nameof(invocation));
 

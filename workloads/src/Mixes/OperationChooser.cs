@@ -20,8 +20,6 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
     /// </summary>
     private const int MaxRefusals = 3;
 
-    private static readonly RequestKind AnyWrite = new([FunctionName.Write]) { Writes = true, CarriesCanary = true };
-
     /// <summary>
     /// A generic write request, used to ask whether known issues forbid sending writes to a follower.
     /// </summary>
@@ -39,7 +37,7 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
     /// </summary>
     public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
-        var wantsRead = _hasPlainReads && (slot.Lane % Lanes == 1 || !admits(AnyWrite));
+        var wantsRead = _hasPlainReads && (slot.Lane % Lanes == 1 || !admits(PlainWrite));
         var wantsWrite = !wantsRead && slot.Lane % Lanes == 2;
         Invocation? fallback = null;
         var refusals = 0;

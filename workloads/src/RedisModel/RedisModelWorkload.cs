@@ -40,8 +40,6 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     /// <summary>The type that each written shared key probably has; null after a deletion.</summary>
     private readonly SortedDictionary<string, string?> _types = new(StringComparer.Ordinal);
 
-    private readonly HashSet<string> _groupsWithSortedSets = new(StringComparer.Ordinal);
-
     /// <summary>Counts how often each pair of consecutive commands was generated on private keys.</summary>
     private readonly Dictionary<(string Function, string First, string Second), int> _pairs = [];
 
@@ -181,12 +179,6 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
             var isLarge =
                 function == RedisHistory.Command && Fillers.Contains(rule.Name) && tools.Random.Next(100) == 0;
             program.Add(rule, key, type, isLarge ? Large : 0);
-            if (rule is { Type: RedisGrammar.Sorted, Effect: CommandEffect.Creates })
-                _groupsWithSortedSets.Add(group);
-
-            // A sorted set survives its deletion in a transaction of elastickv, and would mix with the next value.
-            if (function == RedisHistory.Multi && program.HasDeleted && _groupsWithSortedSets.Contains(group))
-                break;
         }
 
         return program.Build();

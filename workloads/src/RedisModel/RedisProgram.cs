@@ -19,8 +19,6 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     /// <summary>The commands that must not be sent.</summary>
     public IReadOnlySet<string> Omitted { get; init; } = ImmutableHashSet<string>.Empty;
 
-    public bool HasDeleted => _commands.Exists(words => words is ["DEL", ..] or ["PEXPIRE", _, "0"]);
-
     /// <summary>The two Redis keys that the operation uses.</summary>
     public ImmutableArray<string> Keys { get; } = [$"{group}.a", $"{group}.b"];
 

@@ -61,7 +61,10 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     [GeneratedRegex(@"\bBUSY\b|write conflict|txn locked|""SlowDown""", RegexOptions.None, 60_000)]
     private static partial Regex TransientErrors { get; }
 
-    [GeneratedRegex("deadline|timed? ?out|cancel|leader|exhausted|retry|dropped", RegexOptions.IgnoreCase, 60_000)]
+    [GeneratedRegex(
+        "deadline|timed? ?out|cancel|leader|exhausted|retry|dropped|outcome ?unknown|fence unavailable",
+        RegexOptions.IgnoreCase,
+        60_000)]
     private static partial Regex Overload { get; }
 
     [GeneratedRegex(

@@ -22,8 +22,9 @@ internal sealed record Route(string Name, int Nodes, int Groups, string Descript
     /// <summary>Like <c>SplitLeaders</c>, but with the test keys in the group that the receiving node leads.</summary>
     public static readonly Route OwnKeys = SplitLeaders with
     {
-        // elastickv places the rows of most collections by their prefix, and not by their key.
+        // elastickv also looks for old rows of collections by their prefix and under d, and not by their key.
         Ranges = ShardLayout.Ranges(2)
+            .Replace(",d:e=1,", ",d:e=2,", StringComparison.Ordinal)
             .Replace(",t:u=1,u:v=2,", ",t:u=2,u:v=1,", StringComparison.Ordinal)
             .Replace(",!de:a=1,", $",!de:!hs=1,{RowNames.RedisRanges},!zt:a=1,", StringComparison.Ordinal),
     };

@@ -46,10 +46,6 @@ internal sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("SCAN")];
 
-    /// <summary>
-    /// The command that probes for SCAN support. It has no arguments, because a valid SCAN has crashed nodes, which
-    /// must not happen before the run starts.
-    /// </summary>
     public override ImmutableArray<RespCommand> Needs => [RespCommand.Of("SCAN")];
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "SCAN" : "SET"];

@@ -49,7 +49,7 @@ internal sealed class FeatureActions(StepContext step)
             // The copy is what a kill at that moment would have left.
             await node.ResetAsync(step.Stop);
             await answer;
-            await node.StartAsync(LifeState.RaiseIndex(image), step.State.Flags, precedesLeader: false, step.Stop);
+            await node.StartAsync(image, step.State.Flags, precedesLeader: false, step.Stop);
         }
         else
             await new StepInterpreter(step).TakeAsync(meanwhile);

@@ -120,7 +120,7 @@ internal sealed class KeyCalls(StepContext step)
             KeyVerb.Register => DescribeAsync(admin.RegisterWriterAsync(call.Key ?? active, writer, timeout, stop)),
             KeyVerb.Rewrap => AcceptAsync(operations.RewrapAsync(timeout, stop), audit =>
                 audit with { IsRewrapped = audit.IsRewrapped || HasNextKek(node) }),
-            KeyVerb.Add => DescribeAsync(new RaftAdmin(port).AddLearnerAsync(who, absent[call.Port], timeout, stop)),
+            KeyVerb.Add => AddAbsentAsync(new(port), who, absent[call.Port], timeout),
             KeyVerb.State => DescribeAsync(admin.GetSidecarStateAsync(timeout, stop)),
             KeyVerb.Resync => DescribeAsync(admin.ResyncSidecarAsync(writer.FullNodeId, timeout, stop), reply =>
                 $"epochs {string.Join(", ", reply.WriterRegistryForCaller.OrderBy(row => row.Key))}"),
@@ -133,6 +133,20 @@ internal sealed class KeyCalls(StepContext step)
     {
         var reply = await call;
         return describe?.Invoke(reply) ?? LifeOutcome.Accepted;
+    }
+
+    /// <summary>Adds a learner. A refusal that names its address shows that the node has asked it first.</summary>
+    private async Task<string> AddAbsentAsync(RaftAdmin raft, string id, string address, TimeSpan timeout)
+    {
+        try
+        {
+            return await DescribeAsync(raft.AddLearnerAsync(id, address, timeout, step.Stop));
+        }
+        catch (GrpcException error) when (error.Message.Contains(address, StringComparison.Ordinal))
+        {
+            step.Outcome.RefusesAbsentMember = true;
+            throw;
+        }
     }
 
     /// <summary>Awaits a key operation, and notes what the disks must show once it is accepted.</summary>

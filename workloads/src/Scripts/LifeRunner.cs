@@ -240,7 +240,8 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         var tuning =
             isOfTable ? Tuning : Tuning with { SnapshotCount = StepInterpreter.SnapshotCount, CatchUpEntries = 1 };
         var folder = isOfTable ? Folder : Path.Combine(Folder, life.World);
-        var cluster = await create(nodes, tuning with { Groups = groups, NeedsLinks = life.HasVoters }, folder, stop);
+        tuning = tuning with { Groups = groups, SpreadsOnlyRegisters = false, NeedsLinks = life.HasVoters };
+        var cluster = await create(nodes, tuning, folder, stop);
         _clusters.Add(cluster);
         var (scripted, empty) =
             (new ScriptedCluster(cluster), cluster.Nodes.Select(node => new DiskImage(node.Id, life.World, [])));

@@ -11,6 +11,8 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// <summary>Takes the steps of a life that start nodes or change the membership.</summary>
 internal sealed class NodeStarts(StepContext step)
 {
+    private const int PromotionTries = 10;
+
     /// <summary>Starts a pair, and demotes n2 to a learner so that no later start waits for an election.</summary>
     public async Task FoundPairAsync()
     {
@@ -52,8 +54,8 @@ internal sealed class NodeStarts(StepContext step)
         await step.Subject.StartAsync(image, flags, precedesLeader, step.Stop, restored);
         if (precedesLeader && step.Subject.IsRunning)
         {
-            await Task.WhenAll(step.Nodes.SkipLast(1).Select((node, at) => node.StartAsync(
-                LifeState.RaiseIndex(state.Images[at]), ChooseLeaderFlags(), precedesLeader: at > 0, step.Stop)));
+            await Task.WhenAll(step.Nodes.SkipLast(1).Select((node, at) =>
+                node.StartAsync(state.Images[at], ChooseLeaderFlags(), precedesLeader: at > 0, step.Stop)));
         }
 
         if (!step.Life.IsPair)
@@ -94,8 +96,22 @@ internal sealed class NodeStarts(StepContext step)
     public async Task PromoteAsync()
     {
         var request = new Proto.RaftAdminPromoteLearnerRequest { Id = step.Subject.Id, SkipMinAppliedCheck = true };
-        await step.Leader.Raft.PromoteLearnerAsync(request, step.Timeout, step.Stop);
+
+        // elastickv refuses a learner that lacks the last entry, which a timer may just have added.
+        var promotion = Promote();
+        for (var tried = 1; tried < PromotionTries && await IsRefusedAsync(promotion); tried++)
+        {
+            await step.SleepAsync(LifeClient.RetryMilliseconds);
+            promotion = Promote();
+        }
+
+        await promotion;
         await step.SettleAsync(awaitsRegistration: false);
+
+        Task Promote() => step.Leader.Raft.PromoteLearnerAsync(request, step.Timeout, step.Stop);
+
+        static async Task<bool> IsRefusedAsync(Task call) =>
+            await StepContext.AnswerAsync(call) is not (LifeOutcome.Accepted or StepContext.NoAnswer);
     }
 
     public async Task LeadAsync()

@@ -56,7 +56,7 @@ internal sealed class Registrations(StepContext step)
         if (await StepContext.AnswerAsync(asking) != LifeOutcome.Accepted)
             return null;
 
-        // Older builds leave that field empty, so only the leader's store can tell.
+        // If a build leaves that field empty, only the leader's store can tell.
         if ((await asking).WriterRegistryForCaller is not { Count: > 0 } reported)
             return await ReadStoreAsync(node) is { } stored ? FindMissing(node.Id, own, stored) : null;
         if (FindMissing(node.Id, own, reported) is not { } missing)

@@ -8,9 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 
 /// <summary>The requests with which the step <c>fill all</c> stores every kind of row, and reads them back.</summary>
 /// <remarks>
-/// Every value is made of marks, and a read is right if its reply has exactly the expected ones. No name begins with
-/// another (U-48, U-70, U-72), no collection is emptied (C-01), and nothing scans Redis keys (U-01). The writes take
-/// fewer log entries than lie between two snapshots, and no read writes.
+/// Every value is made of marks, and a read is right if its reply has exactly the expected ones. No collection is
+/// emptied (C-01). The writes take fewer log entries than lie between two snapshots, and no read writes.
 /// </remarks>
 /// <param name="depth">The number of the step, which is part of every name.</param>
 internal sealed partial class RowKinds(int depth)

@@ -54,7 +54,7 @@ internal sealed class ScriptedNode(INode node)
 
     public bool IsRunning => node.State != NodeState.Stopped;
 
-    /// <summary>Whether the node's Raft engine has stopped, even if its process still runs (U-50).</summary>
+    /// <summary>Whether the node's Raft engine has stopped, even if its process still runs.</summary>
     public bool IsHalted { get; private set; }
 
     /// <summary>Whether its Redis port has answered since the start.</summary>

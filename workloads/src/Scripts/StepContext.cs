@@ -152,7 +152,7 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
     public void Miss(string why) => State = State with { Missed = State.Missed ?? why };
 
     /// <summary>
-    /// Waits for halted nodes to exit. Kills the healthy nodes first, since their open streams block the exit (U-50).
+    /// Waits for halted nodes to exit. Kills the healthy nodes first, since their open streams delay the exit.
     /// </summary>
     public async Task EndFailedAsync()
     {

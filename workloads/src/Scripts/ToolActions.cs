@@ -54,7 +54,7 @@ internal sealed class ToolActions(StepContext step)
         var (leader, subject) = (step.Nodes[0], step.Subject);
         if (!await HasAsync(Feature.ResyncSidecar, step.State))
             return;
-        var image = LifeState.RaiseIndex(step.State.Images[0]);
+        var image = step.State.Images[0];
         await leader.StartAsync(image, new NodeStarts(step).ChooseLeaderFlags(), precedesLeader: false, step.Stop);
         await step.WaitAsync(async () =>
             (await leader.FindStatusAsync(0, step.Timeout, step.Stop))?.State == RaftAdminState.Leader

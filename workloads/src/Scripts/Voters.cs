@@ -110,7 +110,7 @@ internal sealed class Voters(StepContext step)
                 || (await first.FindStatusAsync(0, step.Timeout, stop) is var _ && first.HasFailed),
             Poll, 2 * StepContext.TimerPeriod, TimeProvider.System, step.Stop);
 
-        // Their open streams would block its exit (U-50).
+        // Their open streams would delay its exit.
         foreach (var node in step.Nodes.Skip(1).Where(_ => first.HasFailed))
             await node.Node.KillAsync(step.Stop);
     }

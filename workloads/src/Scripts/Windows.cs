@@ -18,6 +18,8 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     /// <summary>A window outlasts the latest answer by this many polls, so a busy machine lengthens it.</summary>
     private const int QuietPolls = 4, PollMilliseconds = 150;
 
+    private const string NothingHeld = "nothing was held";
+
     private static readonly TimeSpan Period = StepContext.TimerPeriod;
 
     /// <summary>The calls that a follower refuses, and that therefore cannot disturb each other.</summary>
@@ -60,7 +62,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         var isOpen = await holds.OpenAsync(operation is null ? null : () => operation.Send(deadline));
         term = operation is null ? await FindTermAsync(holds.Leader) : term;
         if (!isOpen)
-            step.Miss("nothing was held");
+            step.Miss(NothingHeld);
         if (isOpen && key is not null && await IsRegisteredAsync(key.Value))
             step.Miss("the leader had already registered");
         if (isOpen && window.Expires)
@@ -80,6 +82,10 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
         if (operation is not null)
             sent.Insert(0, (operation, holds.Answer!));
         var early = sent.ConvertAll(one => one.Answer.IsCompleted);
+
+        // Nodes also ask for capabilities on a timer, so the request that was caught need not be the call's.
+        if (window is { Hold: Hold.Fanout, Expires: false } && !ChangesLeader && early is [true, ..])
+            step.Miss(NothingHeld);
         await holds.DisposeAsync();
         var answers = await Task.WhenAll(sent.Select(one => one.Answer));
         if (ChangesLeader)
@@ -232,8 +238,12 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     {
         foreach (var (request, isEarly, answer) in all)
         {
-            step.Outcome.Add(LifeOutcome.Answer, $"{request.Name}: {answer}");
-            step.Outcome.Add(LifeOutcome.Answer, isEarly ? [] : [$"{request.Name} waits for the release"]);
+            // Which writes and queries of the clients get through is a race. The invariants judge their effects.
+            if (request.Call is not null || window.Intruder is not ClusterStep.Clients)
+            {
+                step.Outcome.Add(LifeOutcome.Answer, $"{request.Name}: {answer}");
+                step.Outcome.Add(LifeOutcome.Answer, isEarly ? [] : [$"{request.Name} waits for the release"]);
+            }
 
             // After a pause, the calls race for the leader's lock.
             var reporter = window.Hold == Hold.Pause ? "one call" : request.Name;

@@ -385,7 +385,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             Progress($"admin: shrinking {original.Symptom}; trying {kept.Count + 2} rows");
             var fewer = suspect.Sequence with { Requests = [rows[0], .. kept, Pause, rows[^1]] };
             var found = new Suspect(await pair.SendAsync(fewer, stop), kept.Count + 2);
-            if (found.Trial.Findings.Contains(found.At) && found.Kind == original.Kind)
+            if (found.Trial.Findings.Contains(found.At) && found.HasCauseOf(original))
                 suspect = SuspectList.CoverAllFields([found], original) ? found : suspect;
         }
     }

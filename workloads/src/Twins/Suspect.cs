@@ -103,6 +103,11 @@ internal sealed record Suspect(Trial Trial, int At)
     /// <summary>Whether only one build has carried out the request, so that later replies must differ.</summary>
     public bool Forks => Expected.IsSuccess != Actual.IsSuccess;
 
+    /// <summary>Checks whether this is the same change as another, and any exit has the same reason.</summary>
+    public bool HasCauseOf(Suspect other) => Kind == other.Kind
+        && Actual.Exit?.Signature == other.Actual.Exit?.Signature
+        && Expected.Exit?.Signature == other.Expected.Exit?.Signature;
+
     public bool EndsBoth => Trial.EndsBoth(At);
 
     /// <summary>

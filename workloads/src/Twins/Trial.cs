@@ -39,7 +39,7 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
     /// <summary>Returns the first difference of the same kind as <c>like</c>, or null.</summary>
     public Suspect? Find(Suspect like) => Findings
         .Select(at => new Suspect(this, at) { Sought = like.Sought })
-        .FirstOrDefault(one => one.Kind == like.Kind && one.Changes.IsSupersetOf(like.Sought ?? [])
+        .FirstOrDefault(one => one.HasCauseOf(like) && one.Changes.IsSupersetOf(like.Sought ?? [])
             && (one.LosesValue || !like.LosesValue));
 
     /// <summary>

@@ -66,7 +66,7 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
         bool IsWanted(RequestSection section) =>
             section.Tier >= lowest && section.Tier <= highest && (route is null || section.Routes is []);
 
-        // If one of its bugs with several groups hides the entries, elastickv waits for 30 seconds.
+        // If it has refused the entries for spanning groups, elastickv waits for 30 seconds.
         bool MayWaitLong(Request row) => route.Groups > 1 && row.Operation == "XREAD"
             && !row.Arguments.Contains("BLOCK", StringComparison.Ordinal);
     }

@@ -26,6 +26,8 @@ internal sealed class CutHttpNode : IDisposable
 
     public IPEndPoint Address { get; }
 
+    public HttpStatusCode Status { get; init; } = HttpStatusCode.OK;
+
     /// <summary>How many requests came whole.</summary>
     public int Requests => Volatile.Read(ref _requests);
 
@@ -63,8 +65,8 @@ internal sealed class CutHttpNode : IDisposable
                 if (number > _answers.Length)
                     return;
                 var body = _answers[number - 1];
-                await SendAsync(
-                    connection, $"HTTP/1.1 200 OK\r\nETag: \"tag-1\"\r\nContent-Length: {body.Length}\r\n\r\n{body}");
+                var head = $"HTTP/1.1 {(int)Status} {Status}\r\nETag: \"tag-1\"\r\nContent-Length: {body.Length}";
+                await SendAsync(connection, $"{head}\r\n\r\n{body}");
             }
         }
     }

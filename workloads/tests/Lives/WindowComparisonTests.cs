@@ -105,6 +105,28 @@ internal sealed class WindowComparisonTests
         Assert.That(steps, Does.Contain("the next KEK as well").And.Contain("rewrap").And.Not.Contain("cutover"));
     }
 
+    [Test]
+    public async Task A_case_that_is_ruled_out_is_named_but_its_refusal_is_compared([Values] bool isLost)
+    {
+        var guard = GuardTable.Cases.First(
+            one => one.Text.StartsWith("GB, start, call add", StringComparison.Ordinal));
+
+        var report = await RunAsync([guard], Refuse, isLost ? Accept : Refuse);
+
+        Assert.That(report.Verdict, Is.EqualTo(isLost ? Verdict.Invalid : Verdict.Valid));
+        Assert.That(report.NotCompared, Has.Exactly(isLost ? 0 : 1).Contains("which the build rules out"));
+
+        static LifeOutcome Accept(Life life, int earlier, LifeOutcome outcome) =>
+            outcome.Add(LifeOutcome.Answer, life.Step.Has("add") ? [LifeOutcome.Accepted] : []);
+
+        static LifeOutcome Refuse(Life life, int earlier, LifeOutcome outcome)
+        {
+            outcome.RefusesAbsentMember = life.Step.Has("add");
+            return outcome.Add(
+                LifeOutcome.Answer, outcome.RefusesAbsentMember ? ["FailedPrecondition: connection error: desc"] : []);
+        }
+    }
+
     private static async Task<TwinReport> RunAsync(List<GuardCase> windows, Build old, Build now)
     {
         await using var lane = new LifeLane(new FakeRunner(old), new FakeRunner(now));

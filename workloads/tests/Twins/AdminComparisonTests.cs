@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -53,6 +54,17 @@ internal sealed class AdminComparisonTests
         var report = await CompareAsync(new KeyStore(), new KeyStore { CountsRefusals = true });
 
         Assert.That(report.Differences.Single().Requests, Has.Length.EqualTo(3).And.One.EndsWith("Keys/Rotate"));
+    }
+
+    /// <summary>elastickv halts for reused key material, and with no earlier call for a missing sidecar.</summary>
+    [Test]
+    public async Task A_halt_is_not_shrunk_to_one_with_another_cause()
+    {
+        var report = await CompareAsync(new KeyStore(), new KeyStore { HaltsAtSecondRotation = true });
+
+        var halt = report.Differences.Single();
+        Assert.That(halt.Requests, Has.Exactly(2).EndsWith("Keys/Rotate"));
+        Assert.That(string.Join('\n', report.ListDetails()), Does.Contain("reused").And.Not.Contain("no sidecar"));
     }
 
     [Test]
@@ -196,6 +208,8 @@ internal sealed class AdminComparisonTests
 
         public bool CountsRefusals { get; init; }
 
+        public bool HaltsAtSecondRotation { get; init; }
+
         public int ExtraKeys { get; init; }
 
         public string? HangsOn { get; init; }
@@ -228,6 +242,14 @@ internal sealed class AdminComparisonTests
                     "Keys.GetNote" => Note(),
                     _ => RequestTable.Marker,
                 };
+                if (HaltsAtSecondRotation && request is { Operation: "Keys.Rotate", Port.Node: 2 })
+                {
+                    var reason = keys > 0 ? "key material is reused" : "no sidecar";
+                    var exit = NodeStops.ReadError(1, [reason], reason);
+                    replies.Add(Reply.CreateLost(request, $"the node exited: {reason}") with { Exit = exit });
+                    break;
+                }
+
                 replies.Add(request.Operation == HangsOn
                     ? Reply.CreateLost(request, "timeout") with { Exit = Exit }
                     : new(request, reply, reply));

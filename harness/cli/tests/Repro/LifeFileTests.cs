@@ -14,6 +14,7 @@ internal sealed class LifeFileTests
         $$$"""START 1 1|STEP bootstrap|STEP write|STEP restart|{{{State}}} => {"body":{"active_raft_id":2}}""", 0)]
     [TestCase($$$"""START lone|STEP bootstrap|{{{State}}} => {"body":{"active_raft_id":3}}""", 1)]
     [TestCase("""START lone|STEP stop|STEP kek size 31|STEP start|STEP repair => {"valid":true}""", 0)]
+    [TestCase("""START lone|STEP bootstrap|STEP snapshot => {"valid":true}|STEP restart => {"valid":true}""", 0)]
     public async Task Steps_and_calls_mix(string rows, int code)
     {
         var run = await RunAsync(rows.Replace('|', '\n'));
@@ -29,6 +30,14 @@ internal sealed class LifeFileTests
             $"{LostSidecar} => {expected}", "--defect", "lost-sidecar-accepted", "--drop-known", "U-12");
 
         Assert.That(run.Code, Is.EqualTo(code), run.Output + run.Error);
+    }
+
+    [Test]
+    public async Task A_window_reports_its_held_call_but_not_which_writes_got_through()
+    {
+        var run = await RunAsync("START voters\nSTEP hold append bootstrap send clients => {\"reply\":\"another\"}");
+
+        Assert.That(run.Output, Does.Contain("bootstrap at n2").And.Not.Contain("PutItem at"), run.Error);
     }
 
     [Test]

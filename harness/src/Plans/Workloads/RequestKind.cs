@@ -10,12 +10,6 @@ internal sealed record RequestKind(ImmutableArray<string> Commands)
 
     public bool Writes { get; init; }
 
-    /// <summary>
-    /// Whether the request is one unconditional write of a unique marker value (a canary), so that a duplicate would
-    /// show in the Raft log.
-    /// </summary>
-    public bool CarriesCanary { get; init; }
-
     /// <summary>Whether a follower may reject the request instead of forwarding it.</summary>
     public bool NeedsLeader { get; init; }
 

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -33,8 +32,7 @@ internal sealed class RequestPolicy
         var ignoreCase = StringComparer.OrdinalIgnoreCase;
         AvoidedCommands = avoid.SelectMany(avoided => avoided.Commands).ToImmutableHashSet(ignoreCase);
         _leaderCommands = avoid.SelectMany(avoided => avoided.ForwardedCommands).ToImmutableHashSet(ignoreCase);
-        WritesGoToLeader = avoid.Any(avoided => avoided.Forwarding)
-            || WorkaroundCatalogue.Create(avoid).Any(workaround => workaround is IForwardingWindow);
+        WritesGoToLeader = avoid.Any(avoided => avoided.Forwarding);
         Leader = new LeaderView(control, WritesGoToLeader ? ShortLeaderPollInterval : LeaderPollInterval, time);
         Time = time;
         _suspects = new CrashSuspects(time);
@@ -45,12 +43,6 @@ internal sealed class RequestPolicy
     public ImmutableHashSet<string> AvoidedCommands { get; }
 
     public bool WritesGoToLeader { get; }
-
-    /// <summary>
-    /// The window in which canary writes may go through followers despite <see cref="WritesGoToLeader"/>; null for
-    /// none.
-    /// </summary>
-    public IForwardingWindow? Forwarding { get; set; }
 
     public LeaderView Leader { get; }
 
@@ -72,23 +64,13 @@ internal sealed class RequestPolicy
 
     /// <summary>Checks whether a request may be sent to this node now.</summary>
     public bool Admits(RequestKind kind, INode node) =>
-        Allows(kind) && _suspects.MayBegin(kind.Name)
-        && (!NeedsLeader(kind) || Leader.Leads(node) || (MayForward(kind) && Forwarding!.IsOpen));
+        Allows(kind) && _suspects.MayBegin(kind.Name) && (!NeedsLeader(kind) || Leader.Leads(node));
 
-    public SentRequest Begin(RequestKind kind, INode node)
-    {
-        var request = _suspects.Begin(kind.Name, node.Id);
-        request.IsForwarded = MayForward(kind) && Leader.LastKnown != node;
-        if (request.IsForwarded)
-            Forwarding!.BeginWrite();
-        return request;
-    }
+    public SentRequest Begin(RequestKind kind, INode node) => _suspects.Begin(kind.Name, node.Id);
 
     public void End(SentRequest request, RequestKind kind, Completion completion)
     {
         _suspects.End(request, completion);
-        if (request.IsForwarded)
-            Forwarding!.EndWrite(completion.Type == OperationType.Ok);
         if (completion.Type == OperationType.Ok && kind.Writes)
             Backpressure.AddAcknowledgedWrite(completion.Latency);
         if (completion.Type == OperationType.Info && NeedsLeader(kind))
@@ -105,10 +87,6 @@ internal sealed class RequestPolicy
         while (_unrecordedDrops.TryDequeue(out var drop))
             _timeline.RecordData(RunEventKind.Note, RequestDropped.Note, [drop.Node], new RequestDropped(drop.Kind));
     }
-
-    private bool MayForward(RequestKind kind) =>
-        Forwarding is not null && kind is { CarriesCanary: true, NeedsLeader: false }
-        && !kind.Commands.Any(_leaderCommands.Contains) && Leader.LastKnown is not null;
 
     private void NoteCrash(RunEvent happened)
     {

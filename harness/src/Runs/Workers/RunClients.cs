@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
-using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -42,13 +41,6 @@ internal sealed class RunClients(
 
     /// <summary>The nodes that acknowledged nothing during the liveness probe.</summary>
     public ImmutableArray<INode> Unresponsive => _unresponsive;
-
-    /// <inheritdoc cref="RequestPolicy.Forwarding"/>
-    public IForwardingWindow? Forwarding
-    {
-        get => _policy.Forwarding;
-        init => _policy.Forwarding = value;
-    }
 
     /// <inheritdoc cref="LivenessProbe.IsDown"/>
     public Func<INode, bool> IsDown { get; init; } = _ => false;

@@ -15,9 +15,6 @@ internal sealed class SentRequest(string kind, string node, long start)
     /// <summary>Whether the request's type was suspected of causing crashes when it was sent.</summary>
     public bool IsTrial { get; init; }
 
-    /// <summary>Whether this write was deliberately sent to a follower during a forwarding window.</summary>
-    public bool IsForwarded { get; set; }
-
     /// <summary>Whether the request failed with a definite error instead of a timeout or lost connection.</summary>
     public bool IsRefused { get; set; }
 }

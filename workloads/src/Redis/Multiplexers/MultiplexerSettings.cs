@@ -6,9 +6,7 @@ namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 /// <summary>The strict and default configurations of StackExchange.Redis.</summary>
 internal sealed class MultiplexerSettings
 {
-    /// <summary>
-    /// Commands to disable in the library's handshake, because nodes lack them. SUBSCRIBE has crashed elastickv.
-    /// </summary>
+    /// <summary>Commands to disable in the library's handshake, because a node may lack them.</summary>
     private static readonly HashSet<string> DisabledCommands =
     [
         "INFO", "CONFIG", "CLUSTER", "ECHO", "SUBSCRIBE", "UNSUBSCRIBE", "PSUBSCRIBE", "PUBLISH", "HELLO", "CLIENT", "SENTINEL", "ROLE", "TIME",
