@@ -25,9 +25,6 @@ internal sealed class ReproCommand
         + "look at. It uses the shipped list unless you name lists. "
         + "Exit codes: 1 it is still there, 0 it was provoked often enough and is gone, 2 neither.";
 
-    /// <summary>What a proof may take beyond its multiple of the usual time, mostly in containers.</summary>
-    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(15);
-
     private static readonly string[] Unused = ["--keep", "--verbose", "--archive", "--upgrade-from"];
 
     private readonly Argument<string[]> _ids = new("id")
@@ -51,8 +48,8 @@ internal sealed class ReproCommand
 
     private readonly Option<string?> _against = new(DriverRequest.AgainstOption)
     {
-        Description = "Proves a fix: this old build must show the bug. The new one must differ from it in nothing "
-            + "else, and pass the scenarios that the bug's workaround altered.",
+        Description = "Proves a fix: this old build must show the bug. The new one must not, and must pass "
+            + "campaign pull-request against it.",
         HelpName = "BINARY|IMAGE",
     };
 
@@ -68,8 +65,7 @@ internal sealed class ReproCommand
 
     private readonly Option<string?> _budget = new("--budget")
     {
-        Description = "Time limit of the whole command. [default: with --against and without --repeat, three times "
-            + "the announced time and 15m more; else none]",
+        Description = "Time limit of the whole command. [default: none, but a proof's pull request has its own]",
     };
 
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the first run. [default: random]" };
@@ -203,15 +199,12 @@ internal sealed class ReproCommand
         var old = name is null
             ? null
             : new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
-        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text)
-            : old is null || parsed.GetValue(_repeat) is not null ? Timeout.InfiniteTimeSpan
-            : Slack + (3 * FixProof.Estimate(issues[0], known));
+        var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text) : Timeout.InfiniteTimeSpan;
         using var queue = MachineQueue.Open(budget, template.Store, output, stop);
         var build = new Reproducer(template, _setup.Read(parsed), queue, output)
         {
             Repeat = parsed.GetValue(_repeat),
             IsInProof = old is not null,
-            Old = old?.Repeat(template),
         };
         var session = new ReproSession(build, output, queue.End)
         {
@@ -221,7 +214,7 @@ internal sealed class ReproCommand
         };
         try
         {
-            return old is not null ? await ProveAsync(parsed, session, build, old, issues[0])
+            return old is not null ? await ProveAsync(parsed, session, build, old, issues[0], stop)
                 : issues is [var only] ? await session.TryOneAsync(only)
                 : await session.TryAllAsync(issues);
         }
@@ -232,24 +225,19 @@ internal sealed class ReproCommand
         }
     }
 
-    private async Task<Verdict> ProveAsync(
-        ParseResult parsed, ReproSession session, Reproducer build, BaseBuild old, KnownIssue issue)
+    private static Task<Verdict> ProveAsync(
+        ParseResult parsed, ReproSession session, Reproducer build, BaseBuild old, KnownIssue issue,
+        CancellationToken stop)
     {
-        var (template, queue) = (build.Template, build.Queue);
-        var request = _twins.Read(parsed, new RequestFiles([]), template.Subject, old.Node, build.Setup) with
+        var queue = build.Queue;
+        var proof = new FixProof(session, build, build with { Template = old.Repeat(build.Template) }, queue.End)
         {
-            BaseFolder = BuildKey.NameFolder(template.Store, await BuildKey.FindAsync(old, engine: null, queue.End)),
-        };
-        var comparison = new ProofComparison(request, session.Known, template.Store, queue, build.Output);
-        var proof = new FixProof(session, build, build with { Template = build.Old!, Old = null }, queue.End)
-        {
-            Compare = comparison.RunAsync,
-            RunsBeside = comparison.LeavesRoom,
+            RunPullRequest = gone => ProofCampaign.RunAsync(
+                parsed, build.Template, gone, queue.HasDeadline ? queue.TimeLeft : null, stop),
             Project = ProjectOptions.FindSource(parsed) is null ? null
                 : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
                 : [],
         };
-        await using var progress = QueueProgress.Start(proof.Progress, FixProof.Estimate(issue, session.Known), queue);
-        return await proof.RunAsync(issue);
+        return proof.RunAsync(issue);
     }
 }

@@ -2,16 +2,17 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--scenarios</c>: a project's own scenario files, which join a campaign.</summary>
+/// <summary><c>--scenarios</c>: further scenarios, such as a project's own files, which join a campaign.</summary>
 internal sealed class ScenariosOption : Option<string[]>
 {
     public ScenariosOption()
         : base("--scenarios")
     {
-        Description = "A scenario file, or a folder of them, to run in addition. Can be repeated.";
+        Description = "A scenario, its file, or a folder of files, to run in addition. Can be repeated.";
         HelpName = "path";
         Arity = ArgumentArity.OneOrMore;
     }
@@ -20,8 +21,11 @@ internal sealed class ScenariosOption : Option<string[]>
     /// <exception cref="BadInputException">A path names no scenario.</exception>
     public CampaignSource AddTo(CampaignSource source, ParseResult parsed, ulong seed)
     {
-        var parts = (parsed.GetValue(this) ?? []).SelectMany(ListFiles)
+        var isBuiltIn = (parsed.GetValue(this) ?? [])
+            .ToLookup(name => !Path.Exists(name) && ScenarioCatalogue.All.Any(one => one.Name == name));
+        var parts = isBuiltIn[false].SelectMany(ListFiles)
             .Select(file => new CampaignPart { Scenarios = [file], Seeds = [ScenarioFile.Read(file).Seed ?? seed] })
+            .Concat(isBuiltIn[true].Select(name => new CampaignPart { Scenarios = [name], Seeds = [seed] }))
             .ToList();
         return parts.Count == 0 ? source : source with { For = (planner, time) => Add(source.For(planner, time)) };
 

@@ -35,7 +35,7 @@ internal static class IssueReport
                 ("Link", isShipped ? null : Markdown.Text(issue.Link))),
             "## Steps to reproduce",
             .. DescribeSteps(issue, files),
-            .. DescribeProof(issue, files),
+            .. DescribeProof(issue),
         ];
         return string.Join("\n\n", paragraphs);
     }
@@ -92,11 +92,11 @@ internal static class IssueReport
             yield return "This reproduction has not yet shown the bug on the real node.";
     }
 
-    private static string[] DescribeProof(KnownIssue issue, ReproFiles files) => !issue.CanBeReproduced ? [] :
+    private static string[] DescribeProof(KnownIssue issue) => !issue.CanBeReproduced ? [] :
     [
         "## Proof of a fix",
-        "With `--against OLD_BUILD`, that command will:",
-        string.Join('\n', FixProof.ListSteps(issue, files.Known).Select(step => $"- {Markdown.Text(step)}")),
+        "With `--against OLD_BUILD`, that command checks that only the old build shows the bug, and then runs a pull "
+            + "request against it.",
     ];
 
     private static string DescribeTarget(RequestFile file) => (file.IsEncrypted ? "encrypted" : "unencrypted") switch

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <summary>Runs the lives of a bug on the clusters of one build.</summary>
 /// <param name="announce">Says what is running, until its result is disposed.</param>
 internal sealed class LifeReproducer(
-    RunSubject build, PlanSettings settings, WorkQueue queue, Func<string, ITimer?> announce)
+    RunSubject build, PlanSettings settings, WorkQueue queue, Func<string, ITimer> announce)
 {
     /// <summary>Returns null if the bug has no shortest life that can run.</summary>
     public async Task<ReproResult?> RunShortestAsync(KnownIssue issue, int? rounds, CancellationToken stop)

@@ -24,8 +24,6 @@ internal sealed class ReproFiles(KnownIssueChoice known)
             .GroupBy(entry => entry.Issue.Id, (_, versions) => versions.Last(), StringComparer.Ordinal),
     ];
 
-    public KnownIssueChoice Known => (known with { Listed = [.. Issues] }).WithFixed(known.Dropped);
-
     /// <summary>All listed issues, including those marked as fixed.</summary>
     public List<KnownIssue> Issues => _entries.ConvertAll(entry => entry.Issue);
 

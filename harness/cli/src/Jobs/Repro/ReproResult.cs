@@ -16,17 +16,10 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>The life that has failed, if one has.</summary>
     public FailedLife? Life { get; init; }
 
-    /// <summary>Whether the run failed with an unknown violation instead of the targeted bug.</summary>
-    public bool IsNewViolation { get; init; }
-
-    /// <summary>The faults that a scenario without a violation could not make, so that it has not passed.</summary>
-    public IReadOnlyList<string> MissingFaults { get; init; } = [];
-
-    public bool ShowsBug => Verdict == Verdict.Invalid && !IsNewViolation;
+    public bool ShowsBug => Verdict == Verdict.Invalid;
 
     public string Status => Verdict switch
     {
-        _ when IsNewViolation => "not proven",
         Verdict.Invalid => "still there",
         Verdict.Valid => "gone",
         _ => "not provoked",

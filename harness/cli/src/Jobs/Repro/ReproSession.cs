@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -23,7 +24,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     /// <summary>The options that name the tested build and the known issues, for a printed command.</summary>
     public IReadOnlyList<string> BuildOptions { get; init; } = [];
 
-    public static string Round(TimeSpan time) => $"about {Math.Max(1, (int)Math.Round(time.TotalMinutes))} min";
+    private static string Round(TimeSpan time) => $"about {Math.Max(1, (int)Math.Round(time.TotalMinutes))} min";
 
     public async Task<Verdict> TryOneAsync(KnownIssue issue)
     {
@@ -75,8 +76,8 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     public static IEnumerable<string> Indent(ReproResult result) => result.Details.Select(line => $"  {line}");
 
     /// <summary>
-    /// Tries to reproduce one bug of a batch. Cancellation or a planning error gives an unknown result, so the other
-    /// bugs' results are kept.
+    /// Tries to reproduce one bug of a batch. A signal, or a plan or cluster that cannot start, gives an unknown
+    /// result, so that the other bugs keep theirs.
     /// </summary>
     public async Task<ReproResult> TryAmongOthersAsync(KnownIssue issue, string label, IReproducer? old = null)
     {
@@ -90,7 +91,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
                 && await old.ProvokeAsync(issue, stop) is { Verdict: not Verdict.Invalid } before)
                 result = new(Verdict.Unknown, $"the old build did not show it either: {before.Reason}");
         }
-        catch (PlanException failure)
+        catch (Exception failure) when (failure is PlanException or ClusterException or NodeFlagsException)
         {
             result = new(Verdict.Unknown, failure.Message);
         }

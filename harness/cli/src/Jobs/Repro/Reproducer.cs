@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
@@ -11,7 +10,6 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
-using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -25,16 +23,11 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, WorkQueue Queue, TextWriter Output)
     : IReproducer
 {
-    private const int MaxCauses = 3;
-
     /// <summary>The number of rounds or runs that must pass; null for each reproduction's default.</summary>
     public int? Repeat { get; init; }
 
     /// <summary>Whether this build is being compared with another to verify a fix.</summary>
     public bool IsInProof { get; init; }
-
-    /// <summary>In a proof, the old build, on which a scenario that fails on this one is tried.</summary>
-    public RolloutRequest? Old { get; init; }
 
     private KnownIssueChoice Known => Template.KnownIssues;
 
@@ -85,110 +78,15 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
         return result with { Life = result.Life is { } life ? life with { File = issue.Id } : null };
     }
 
-    public async Task<ReproResult> RunWithoutAsync(
-        string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
-    {
-        var known = Known.WithFixed([.. Known.Dropped, .. gone.Select(issue => issue.Id)]);
-
-        // The other bugs of this scenario stay avoided, or they could end it before it has tested the fix.
-        var setup = Setup.Avoiding(known.FindAvoidances(Template.Subject, scenario: null));
-        var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
-        var run = await LaunchAsync(plan, known, known, WorkKind.Run, stop);
-        if (ProofRetry.IsDue(Decide(run.Verdict)))
-        {
-            await SetAsideAsync(run, scenario, stop);
-            run = await LaunchAsync(plan, known, known, WorkKind.Alone, stop);
-        }
-
-        if (!Passes(Decide(run.Verdict)) && await FindFailureAsync(run, plan, scenario, gone, stop) is { } failure)
-            return failure;
-        foreach (var cause in Decide(run.Verdict).KnownCauses)
-            Note(scenario, $"{IssueReference.Parse(cause.Known!).Id}: {cause.What}");
-        foreach (var gap in known.Of(run.Verdict) == Verdict.Valid ? [] : new RunOverview(run.Verdict).Reasons)
-            Note(scenario, gap.Text);
-        Note(scenario, "no new violation");
-        RunStore.Discard(run.Folder);
-        var skipped = ScenarioTally.ListSkipped(run.Verdict, PlanBuilder.ListFaults(plan.Steps));
-        return new(Verdict.Valid, $"the scenario {scenario} has no violation")
-        {
-            MissingFaults = [.. skipped.Select(item => item.Name).Distinct(StringComparer.Ordinal)],
-        };
-    }
-
-    /// <summary>
-    /// Decides a run's outcome. Known issues do not fail the run, nor do faults that were avoided, unsupported or
-    /// unavailable.
-    /// </summary>
-    private static RunOutcome Decide(RunVerdict verdict) => new OutcomePolicy
-    {
-        AcceptsKnown = true,
-        Waives = (run, name) => run.NotTested.Any(item => item.Name == name
-            && item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported or UntestedReason.Unavailable),
-    }.Decide(verdict);
-
-    private static bool Passes(RunOutcome outcome) =>
-        outcome is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };
-
-    /// <summary>Describes a run that has not passed; null if the fix is to blame for none of its causes.</summary>
-    private async Task<ReproResult?> FindFailureAsync(
-        JudgedRun run, Plan plan, string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
-    {
-        var (overview, causes) = (new RunOverview(run.Verdict), Decide(run.Verdict).NewCauses);
-        if (Old is not null && causes is [var first, ..])
-            Note(scenario, $"{first.What}; the old build runs the same plan, with its workarounds");
-        var blames = Old is null || causes.IsEmpty ? [] : await BlameAsync(run, plan, causes, gone, stop);
-        var verdict = blames is [] ? overview.Outcome.Verdict : blames.Max(one => one.Verdict);
-        if (blames is not [] && verdict == Verdict.Valid)
-        {
-            foreach (var line in blames.Select(one => one.Text).Append(await KeepAsync(run, stop)))
-                Note(scenario, line);
-            return null;
-        }
-
-        var reason = blames is [] || verdict == Verdict.Invalid
-            ? $"the scenario {scenario} is {overview.Conclusion}"
-            : $"in the scenario {scenario}, {blames.MaxBy(one => one.Verdict)!.Text}";
-        return new(verdict, reason)
-        {
-            IsNewViolation = verdict == Verdict.Invalid,
-            Details =
-            [
-                .. overview.Outcome.NewCauses.Take(MaxCauses).SelectMany(cause => Describe(run, cause)),
-                .. blames.Select(one => one.Text),
-                .. overview.Reasons.Select(one => one.Text),
-                .. FormatSection.Digest(run.Verdict),
-                await KeepAsync(run, stop),
-            ],
-        };
-    }
-
-    private async Task<List<FixBlame>> BlameAsync(
-        JudgedRun run, Plan plan, IEnumerable<Cause> causes, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
-    {
-        var old = this with { Template = Old! };
-        var known = Known.WithFixed(Known.Dropped.Except(gone.Select(issue => issue.Id), StringComparer.Ordinal));
-        var avoided = known.FindAvoidances(Old!.Subject, scenario: null);
-        var before = await old.LaunchAsync(
-            plan with { Settings = plan.Settings with { Avoid = avoided } }, known, known, WorkKind.Replay, stop);
-        RunStore.Discard(before.Folder);
-        var steps = plan.Steps.OfType<RolloutStep>().Select(step => step.Action);
-        var skipped = ScenarioTally.ListSkipped(before.Verdict, PlanBuilder.ListFaults(plan.Steps).Concat(steps));
-        var gaps = StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All).Timeline
-            .Where(one => one.Kind is RunEventKind.FaultBegin or RunEventKind.RolloutBegin)
-            .Where(one => skipped.Any(item => item.Name == one.Name)).DistinctBy(one => one.Name)
-            .ToDictionary(one => one.Name, one => one.Time, StringComparer.Ordinal);
-        return [.. causes.Select(cause => FixBlame.Decide(cause, before.Verdict, gaps))];
-    }
-
     private static List<string> Describe(JudgedRun run, Cause cause) =>
         new CauseDigest(StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All), cause, "").Full();
 
-    /// <summary>Says what begins. A proof has its own line of progress.</summary>
-    private ITimer? Announce(string name)
+    /// <summary>Says what begins, and then reports progress.</summary>
+    private ITimer Announce(string name)
     {
         var build = IsInProof ? $"the {(Template.IsBase ? "old" : "new")} build" : Provenance.Name(Template.Subject);
         Output.WriteLine($"  {ErrorLine.Of($"running {name} on {build}")}");
-        return IsInProof ? null : Heartbeat.Start($"running {name}", Output);
+        return Heartbeat.Start($"running {name}", Output);
     }
 
     /// <summary>
@@ -219,18 +117,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
         {
             var plan = CreatePlan(number);
             var active = WithIssueActive(issue with { Nodes = [], Scenario = plan.Scenario?.Name });
-            var run = await LaunchAsync(plan, active, without, WorkKind.Run, stop);
-            if (RejectsFix(run) && tally.FindProof(run.Verdict) is null && ProofRetry.IsDue(Decide(run.Verdict)))
-            {
-                await SetAsideAsync(run, issue.ReproducedBy!, stop);
-                run = await LaunchAsync(plan, active, without, WorkKind.Alone, stop);
-            }
-
-            var isTried = RejectsFix(run) && tally.FindProof(run.Verdict) is null;
-            if (isTried && await FindFailureAsync(run, plan, issue.ReproducedBy!, [issue], stop) is { } failure)
-                return failure;
+            var run = await LaunchAsync(plan, active, without, stop);
             var faults = plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name);
-            var result = tally.Add(run.Verdict, faults, isTried ? ComparisonResult.NoWorse : default);
+            var result = tally.Add(run.Verdict, faults);
             if (result is not null && tally.FindProof(run.Verdict) is { } proof)
             {
                 var verdict = UnfixedCauses.LabelReproTarget(run.Verdict, issue);
@@ -254,22 +143,6 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
             Files.CreatePlan(issue, Template.Subject, Setup, unchecked(Template.Plan.Seed + number));
     }
 
-    private bool RejectsFix(JudgedRun run) => IsInProof && !Template.IsBase && Known.Of(run.Verdict) == Verdict.Invalid;
-
-    /// <summary>Says that a run is repeated, and keeps it if it has a violation.</summary>
-    private async Task SetAsideAsync(JudgedRun run, string scenario, CancellationToken stop)
-    {
-        var why = Decide(run.Verdict).NewCauses is [var cause, ..] ? cause.What : "the run has no result";
-        Note(scenario, $"{why}; load or an open bug can explain that, so it runs again");
-        if (Known.Of(run.Verdict) == Verdict.Invalid)
-            Note(scenario, await KeepAsync(run, stop));
-        else
-            RunStore.Discard(run.Folder);
-    }
-
-    /// <summary>Scenarios run side by side, so each line names its own.</summary>
-    private void Note(string scenario, string text) => Output.WriteLine($"  {ErrorLine.Of($"{scenario}: {text}")}");
-
     /// <summary>
     /// Returns the known issues with <c>issue</c> active, even if marked as fixed. The list keeps its order, which sets
     /// matching priority.
@@ -288,12 +161,12 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
     }
 
     private Task<JudgedRun> LaunchAsync(
-        Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, WorkKind line, CancellationToken stop)
+        Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, CancellationToken stop)
     {
         var request = Template with { Plan = plan, KnownIssues = known, Subject = recorded.RecordIn(Template.Subject) };
 
         // One run keeps a Docker Engine busy.
-        var item = WorkItem.OfRun(plan, line) with
+        var item = WorkItem.OfRun(plan, WorkKind.Run) with
         {
             Pool = request.Subject.Driver == RunSubject.DockerDriver ? (Queue, 1) : null,
         };

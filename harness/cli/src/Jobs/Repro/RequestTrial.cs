@@ -21,6 +21,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>How long rounds may fail to count. Ten that wait for time-outs would take minutes.</summary>
+    private static readonly TimeSpan MaxMissedTime = TimeSpan.FromSeconds(20);
+
     private readonly Stopwatch _clock = new();
 
     /// <summary>Whether another round would not help: a node is lost, or a life cannot reach its subject.</summary>
@@ -53,7 +56,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 
     private async Task<ReproResult> RepeatAsync(int needed, CancellationToken stop)
     {
-        var (clean, misses) = (0, 0);
+        var (clean, misses, counted) = (0, 0, TimeSpan.Zero);
         for (var round = 1; clean < needed && (clean == 0 || _clock.Elapsed < TimeLimit); round++)
         {
             var result = await SendRoundAsync(round, stop);
@@ -62,7 +65,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             (clean, misses) = result.Verdict == Verdict.Valid ? (clean + 1, 0) : (clean, misses + 1);
             if (result.Verdict == Verdict.Invalid || _isFinal)
                 return result with { Reason = $"{result.Reason} in round {round}" };
-            if (misses == MaxMissesInARow)
+            counted = misses == 0 ? _clock.Elapsed : counted;
+            if (misses == MaxMissesInARow || (misses > 1 && _clock.Elapsed - counted > MaxMissedTime))
                 return result with { Reason = $"{result.Reason}, and {misses} rounds in a row did not count" };
             if (misses > 0)
                 await Task.Delay(Pause, TimeProvider.System, stop);

@@ -34,8 +34,7 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
 
     /// <summary>Records a run. Returns the result, or null if more runs are needed.</summary>
     /// <param name="verdict">The run's verdict, checked with the issue's entry.</param>
-    /// <param name="comparison">How its other causes compare with the old build.</param>
-    public ReproResult? Add(RunVerdict verdict, IEnumerable<string> faults, ComparisonResult comparison = default)
+    public ReproResult? Add(RunVerdict verdict, IEnumerable<string> faults)
     {
         if (FindProof(verdict) is not null)
             return new(Verdict.Invalid, $"it showed in run {_clean + _misses + 1}");
@@ -44,7 +43,7 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         _sign ??= own.HasSigns ? own.Sign ?? "its entry found a trace" : null;
         if (CountsSigns && _sign is not null)
             return new(Verdict.Invalid, $"no check failed in run {_clean + _misses + 1}, but {_sign}");
-        if (DescribeMiss(verdict, own, skipped, comparison) is { } miss)
+        if (DescribeMiss(verdict, own, skipped) is { } miss)
         {
             Progress = $"not counted: {miss}";
 
@@ -61,7 +60,7 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     }
 
     /// <summary>Lists the planned faults that a run has not made.</summary>
-    public static IEnumerable<Untested> ListSkipped(RunVerdict verdict, IEnumerable<string> faults) =>
+    private static IEnumerable<Untested> ListSkipped(RunVerdict verdict, IEnumerable<string> faults) =>
         verdict.NotTested
             .Where(item => faults.Contains(item.Name, StringComparer.Ordinal) && WasLeftOut(verdict, item));
 
@@ -79,11 +78,10 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     /// Explains why a run does not count as passing, or returns null. A run with an unexplained failure does not count,
     /// since that may be the known bug in another form.
     /// </summary>
-    private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped, ComparisonResult compared) =>
-        new OutcomePolicy { AcceptsKnown = true }.Decide(verdict, compared) switch
+    private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped) =>
+        new OutcomePolicy { AcceptsKnown = true }.Decide(verdict) switch
         {
-            { NewCauses: [var cause, ..] } when compared != ComparisonResult.NoWorse =>
-                $"a run has a cause that no entry explains: {cause.What}",
+            { NewCauses: [var cause, ..] } => $"a run has a cause that no entry explains: {cause.What}",
             _ when skipped is not null => $"{skipped.Name} was not tested: {skipped.Why}",
             { Verdict: not Verdict.Valid } outcome =>
                 string.Concat(outcome.KnownCauses.Select(cause => $"{IssueReference.Parse(cause.Known!).Id} showed; "))

@@ -55,7 +55,7 @@ internal static class LifeSession
             Stored = stored,
         };
         var open = request.Known.Where(issue => issue.IsExpectedOf(request.Node));
-        var bugs = new LifeBugs([.. open], request.Catalogue.Fixed) { Gone = [.. request.Proved] };
+        var bugs = new LifeBugs([.. open], request.Catalogue.Fixed);
         var approvals = request.Approved?.Lines ?? [];
         using var log = new LifeLog(session.Folder, empty, bugs, approvals);
         var comparison = new LifeComparison(lanes, bugs, queue.Time)

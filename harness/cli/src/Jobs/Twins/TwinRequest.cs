@@ -79,14 +79,8 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The protocols whose source the change touches.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];
 
-    /// <summary>The builds' names in the report.</summary>
-    public (string Base, string Node) Names { get; init; } = ("base", "candidate");
-
     /// <summary>Is called with each failure when it is proven or shrunk, and with the report so far.</summary>
     public Action<TwinDifference, TwinReport>? Proven { get; init; }
-
-    /// <summary>The bugs whose fixes are being verified. Lives that show them may change.</summary>
-    public IReadOnlyList<KnownIssue> Proved { get; init; } = [];
 
     /// <summary>The time budget for lives, in addition to that of the requests; zero for none.</summary>
     public TimeSpan LivesDuration => Scope == ComparisonScope.Lives ? Duration
@@ -146,7 +140,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public TwinReport BeginReport() => Scope == ComparisonScope.Encryption
         ? new(TwinReport.Clear, "encrypted", Seed)
-        : new(Names.Base, Names.Node, Seed)
+        : new("base", "candidate", Seed)
         {
             AllowsChanges = !NeedsSameAnswers,
             AllowsSharedExits = AllowsSharedExits,
