@@ -54,7 +54,7 @@ internal static class MergeCommand
         {
             var (promises, sources) =
                 (required.Read(parsed), KnownIssueLists.RemoveNone(parsed.GetValue(lists) ?? []));
-            var newer = KnownIssueLists.Combine(sources).FindAll(issue => !LawfulEntry.Is(issue));
+            var newer = KnownIssueLists.Combine(sources).FindAll(issue => !issue.IsFixed && !LawfulEntry.Is(issue));
             var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
             result = result with
             {

@@ -14,6 +14,11 @@ internal sealed record KnownIssue(string Id, string Link)
 {
     public string? Summary { get; init; }
 
+    /// <summary>The commit that fixed the bug, which is then only a regression test; null while it is open.</summary>
+    [JsonPropertyName("fixed")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FixedIn { get; init; }
+
     /// <summary>The ids of the design guarantees that count as broken while the issue is listed.</summary>
     public ImmutableArray<string> Breaks { get; init; } = [];
 
@@ -97,7 +102,7 @@ internal sealed record KnownIssue(string Id, string Link)
     [JsonInclude]
     internal string? Effect { get; init; }
 
-    /// <summary>The related source locations, each as <c>FILE:LINE FUNCTION</c>.</summary>
+    /// <summary>The related source locations, each as <c>FILE FUNCTION</c>.</summary>
     [JsonInclude]
     internal ImmutableArray<string> Source { get; init; } = [];
 
@@ -112,6 +117,8 @@ internal sealed record KnownIssue(string Id, string Link)
     /// <summary>The compared replies that a fix corrects, besides those that a model or a reproduction shows.</summary>
     [JsonInclude]
     internal ImmutableArray<IssueCorrection> Corrects { get; init; } = [];
+
+    internal bool IsFixed => FixedIn is not null;
 
     internal Harm MainHarm => Harms is [var first, ..]
         ? first

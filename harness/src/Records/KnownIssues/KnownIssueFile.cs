@@ -13,7 +13,7 @@ internal static class KnownIssueFile
 {
     public const string Name = "known-issues.json";
 
-    /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv d9a031d.</summary>
+    /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv 1b8cafce2.</summary>
     public const string Shipped = Provenance.ShippedList;
 
     /// <summary>The field that holds the list when the file is an object, a form that allows <c>$schema</c>.</summary>
@@ -21,7 +21,7 @@ internal static class KnownIssueFile
 
     private static readonly Lazy<ImmutableArray<KnownIssue>> ShippedList = new(() => Parse(ReadShippedText(), Shipped));
 
-    /// <summary>The list called <see cref="Shipped"/>, for looking up descriptions.</summary>
+    /// <summary>The whole list called <see cref="Shipped"/>, with its fixed bugs.</summary>
     internal static ImmutableArray<KnownIssue> ShippedIssues => ShippedList.Value;
 
     /// <exception cref="MalformedInputException">
@@ -29,8 +29,8 @@ internal static class KnownIssueFile
     /// </exception>
     public static ImmutableArray<KnownIssue> Read(string path) => ReadAll([path == Shipped ? $"./{path}" : path])[0];
 
-    /// <summary>Reads the list called <see cref="Shipped"/>.</summary>
-    public static ImmutableArray<KnownIssue> ReadShipped() => ReadAll([Shipped])[0];
+    /// <summary>Reads the open entries of the list called <see cref="Shipped"/>.</summary>
+    public static ImmutableArray<KnownIssue> ReadShipped() => ReadAll([Shipped])[0].RemoveAll(issue => issue.IsFixed);
 
     /// <summary>The list called <see cref="Shipped"/> as it was written, with its comments.</summary>
     public static string ReadShippedText()

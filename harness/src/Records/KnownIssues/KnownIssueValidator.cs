@@ -72,6 +72,8 @@ internal static class KnownIssueValidator
                 source,
                 0,
                 $"has an empty signature, consequence or node for {issue.Id}: complete or remove it");
+        if (issue.IsFixed && string.IsNullOrWhiteSpace(issue.FixedIn))
+            throw new MalformedInputException(source, 0, $"in {issue.Id}, \"fixed\" is empty: name the commit");
         if (issue.Tries < 1)
             throw new MalformedInputException(source, 0, $"in {issue.Id}, \"tries\" must be 1 or more");
         if (issue.Reproduction?.Runs < 1)

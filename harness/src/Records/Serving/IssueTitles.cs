@@ -8,8 +8,6 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 /// <summary>Finds the entries whose summaries title known bugs. A verdict stores only an entry's id and link.</summary>
 internal static class IssueTitles
 {
-    private static readonly Lazy<ImmutableArray<KnownIssue>> Shipped = new(KnownIssueFile.ReadShipped);
-
     /// <summary>Returns the entries of the lists in a run's folder, and then the shipped ones.</summary>
     public static ImmutableArray<KnownIssue> Read(RunFolder run)
     {
@@ -18,16 +16,16 @@ internal static class IssueTitles
         {
             var copies = Directory.Exists(folder) ? Directory.GetFiles(folder, "*", SearchOption.AllDirectories) : [];
             return copies is []
-                ? Shipped.Value
+                ? KnownIssueFile.ShippedIssues
                 : [.. KnownIssueFile.ReadAll([KnownIssueFile.Shipped, .. copies]).Reverse().SelectMany(list => list)];
         }
         catch (Exception e) when (e is MalformedInputException or IOException or UnauthorizedAccessException)
         {
-            return Shipped.Value;
+            return KnownIssueFile.ShippedIssues;
         }
     }
 
     /// <summary>Returns the summary of the shipped entry with this id and link, or null.</summary>
     public static string? FindShipped(string? id, string? link) =>
-        Shipped.Value.FirstOrDefault(issue => issue.Id == id && issue.Link == link)?.Summary;
+        KnownIssueFile.ShippedIssues.FirstOrDefault(issue => issue.Id == id && issue.Link == link)?.Summary;
 }

@@ -87,7 +87,8 @@ internal sealed class KnownIssueOptions
             Texts = texts,
             IsCarried = isCarried,
             Later = later,
-        }.WithFixed([.. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);
+        };
+        choice = choice.WithFixed([.. choice.Dropped, .. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);
         return parsed.GetValue(_reproductions) is { } folder
             ? choice with { Reproductions = PlainReproductions.List(folder, choice) }
             : choice;

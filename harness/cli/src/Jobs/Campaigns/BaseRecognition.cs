@@ -48,6 +48,6 @@ internal static class BaseRecognition
             return KnownIssueChoice.Nothing;
         output.WriteLine("the base is elastickv, so the runs use "
             + $"--known-issues {KnownIssueFile.Shipped} --accept-known; --known-issues none turns that off");
-        return new KnownIssueChoice(KnownIssueFile.ReadShipped(), Accepts: true) { Sources = [KnownIssueFile.Shipped] };
+        return new KnownIssueChoice(KnownIssueFile.ShippedIssues, Accepts: true) { Sources = [KnownIssueFile.Shipped] };
     }
 }

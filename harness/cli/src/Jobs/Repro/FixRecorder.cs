@@ -27,8 +27,9 @@ internal static class FixRecorder
             .Select(id => IssueLookup.Find(id, listed) ?? throw IssueLookup.Refuse(id, listed))
             .ToList();
         if (issues.Count == 0)
-            throw new BadInputException("--fixed has no id: name one, such as U-70.");
-        var recorded = KnownIssueLists.SplitIds(ReadKey(project, ProjectKey.DropKnown));
+            throw new BadInputException("--fixed has no id: name one, such as U-06.");
+        var recorded = KnownIssueLists.SplitIds(ReadKey(project, ProjectKey.DropKnown))
+            .Concat(issues.Where(issue => issue.IsFixed).Select(issue => issue.Id));
         var added = issues.Select(issue => issue.Id).Except(recorded, StringComparer.Ordinal).ToList();
         var name = Path.GetRelativePath(".", project.FullName);
         var isChanged = Write(project.FullName, added);
@@ -36,7 +37,7 @@ internal static class FixRecorder
         {
             return isChanged
                 ? [$"Resolved the conflict in {name}, with the fixes of both branches. Commit that file."]
-                : [$"{name} already marks {string.Join(", ", issues.Select(issue => issue.Id))} as fixed."];
+                : [$"Already marked as fixed: {string.Join(", ", issues.Select(issue => issue.Id))}."];
         }
 
         return

@@ -9,20 +9,21 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 /// <summary>The known issues selected for a run, and whether they are tolerated.</summary>
-/// <param name="Issues">The known issues that are not fixed.</param>
+/// <param name="Listed">Every entry in the order of the lists, the fixed ones too.</param>
 /// <param name="Accepts">Whether a run that shows only known issues can pass.</param>
-internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool Accepts)
+internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Listed, bool Accepts)
 {
     public static readonly KnownIssueChoice Nothing = new([], Accepts: false);
 
     /// <summary>The <c>--known-issues</c> values, with file paths made absolute.</summary>
     public ImmutableArray<string> Sources { get; init; } = [];
 
-    /// <summary>The ids marked as fixed with <c>--drop-known</c>.</summary>
-    public ImmutableArray<string> Dropped { get; init; } = [];
+    /// <summary>The ids that are marked as fixed, by their entries or with <c>--drop-known</c>.</summary>
+    public ImmutableArray<string> Dropped { get; init; } =
+        [.. Listed.Where(issue => issue.IsFixed).Select(issue => issue.Id)];
 
-    /// <summary>Every entry in the order of the lists, the fixed ones too.</summary>
-    public ImmutableArray<KnownIssue> Listed { get; init; } = Issues;
+    /// <summary>The known issues that are not fixed.</summary>
+    public ImmutableArray<KnownIssue> Issues => Listed.RemoveAll(issue => Dropped.Contains(issue.Id));
 
     /// <summary>The bugs that are marked as fixed. They are neither avoided nor accepted, but still tested.</summary>
     public ImmutableArray<KnownIssue> Fixed =>
@@ -54,11 +55,8 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
         this with { Reproductions = other.Reproductions };
 
     /// <summary>Returns a copy with exactly these ids marked as fixed.</summary>
-    public KnownIssueChoice WithFixed(IEnumerable<string> ids)
-    {
-        var dropped = ids.Distinct(StringComparer.Ordinal).ToImmutableArray();
-        return this with { Issues = Listed.RemoveAll(issue => dropped.Contains(issue.Id)), Dropped = dropped };
-    }
+    public KnownIssueChoice WithFixed(IEnumerable<string> ids) =>
+        this with { Dropped = [.. ids.Distinct(StringComparer.Ordinal)] };
 
     /// <summary>
     /// Returns the known-bug workarounds for a run. A bug's scenario omits the workarounds listed in the bug's
@@ -75,7 +73,7 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     {
         KnownIssues = Sources.FirstOrDefault(),
         MoreKnownIssues = [.. Sources.Skip(1)],
-        DroppedKnownIssues = Dropped,
+        DroppedKnownIssues = Dropped.RemoveAll(id => Listed.Any(issue => issue.Id == id && issue.IsFixed)),
         AcceptsKnown = Accepts,
     };
 
