@@ -36,4 +36,7 @@ internal enum StopProof
 
     /// <summary>The node's store exists only as the backup that a snapshot install moved aside.</summary>
     StoreMovedAside = 20,
+
+    /// <summary>The node started later, although the suite had not changed its files.</summary>
+    StartsAgain,
 }

@@ -33,6 +33,8 @@ internal static partial class StopProofs
         StopProof.NoRegistryRow => node.Recovery is null ? LacksRegistryRow(node) : false,
         StopProof.EmptyLog => node.Recovery is null ? HasEmptyLog(node) : false,
         StopProof.StoreMovedAside => node.Recovery is null ? HasStoreAside(node) : false,
+        StopProof.StartsAgain =>
+            node.UntilRepair.Exists(entry => entry.Data is NodeStarted { Result: StartResult.Ready }),
         StopProof.ConflictingKeys => HasConflictingKeys(node),
         StopProof.NoEntryAfterSnapshot => HasLostOnlySnapshot(node),
         StopProof.SnapshotAboveCommit => InAnyGroup(node, group => HasSnapshotAboveCommit(node, group)),
@@ -47,6 +49,7 @@ internal static partial class StopProofs
         StopProof.NoRegistryRow => "it lacked its row in the writer registry",
         StopProof.EmptyLog => "its log was empty",
         StopProof.StoreMovedAside => "its store was moved aside",
+        StopProof.StartsAgain => "it started again on the same files",
         StopProof.ConflictingKeys => "its log has two keys with one id",
         StopProof.NoEntryAfterSnapshot => "it lost only a snapshot that it had just installed",
         StopProof.SnapshotAboveCommit => "it took a snapshot above its commit index",
