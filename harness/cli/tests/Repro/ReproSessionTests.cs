@@ -46,7 +46,7 @@ internal sealed class ReproSessionTests
         var repro = root.Parse(
             "repro X-1 --node-binary new --against old --node-env A=1 --node-env B=2 --repeat 3 --seed 5 --budget 1h");
         var fix = Known.Issues[0] with { Reproduction = new() { MustPass = ["start-guards"] } };
-        var known = Known with { Issues = [fix], Sources = ["list.json"] };
+        var known = Known with { Listed = [fix], Sources = ["list.json"] };
 
         var words = ProofCampaign.ListArguments(repro, RunSubject.ProcessDriver, known, [fix], TimeSpan.FromMinutes(9));
 

@@ -118,7 +118,7 @@ internal sealed class SeriesTests : IDisposable
     public void A_result_of_the_base_is_used_once_and_only_for_the_same_build_plan_and_list()
     {
         var request = Request with { KnownIssues = new KnownIssueChoice(KnownIssueFile.ReadShipped(), Accepts: true) };
-        var shorter = request.KnownIssues with { Issues = request.KnownIssues.Issues.RemoveAt(0) };
+        var shorter = request.KnownIssues with { Listed = request.KnownIssues.Issues.RemoveAt(0) };
         new BaseResults("sha256:aa").Keep(request, Showing(Stale));
         var stored = new BaseResults("sha256:aa");
 

@@ -88,7 +88,8 @@ internal sealed class KnownIssueOptions
             IsCarried = isCarried,
             Later = later,
         };
-        choice = choice.WithFixed([.. choice.Dropped, .. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);
+        choice = choice.WithFixed(
+            [.. choice.Dropped, .. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);
         return parsed.GetValue(_reproductions) is { } folder
             ? choice with { Reproductions = PlainReproductions.List(folder, choice) }
             : choice;
