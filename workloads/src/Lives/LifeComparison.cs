@@ -144,7 +144,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         _casesBegan = time.GetTimestamp();
         await Task.WhenAll(RunCasesAsync(byKind[false]), windows, listed);
 
-        // A change that a phase already shows hides its effects in the cases, so the phases come first.
+        // Each case starts from a phase of the rollout. The phases run first, so that a difference which begins there
+        // is reported once, and not again for every case.
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)
         {
             await RunListedAsync(GuardTime is null ? cases.Select(one => one.Phase).DistinctBy(one => $"{one}") : []);

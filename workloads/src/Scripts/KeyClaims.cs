@@ -62,7 +62,7 @@ internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
     private bool KeepsClaims(Life fault) =>
         step.State.At(fault.Depth).IsRepelled || fault.Step is { Action: KeyCall } or { Edit.PlantsRows: true };
 
-    /// <summary>Checks whether the step has left the stores to the nodes.</summary>
+    /// <summary>Checks that the step replaced or edited no store, so that only a node can have changed a row.</summary>
     private bool KeepsRows() => step.Life is
     {
         Parent.IsStopped: false,

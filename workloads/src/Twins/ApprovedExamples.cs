@@ -24,7 +24,7 @@ internal sealed partial class ApprovedExamples(ImmutableArray<ApprovalLine> line
             .Distinct(StringComparer.Ordinal).Select(example => KeyValuePair.Create(example, false)),
         StringComparer.Ordinal);
 
-    /// <summary>The keys of the lines whose requests have shown their change.</summary>
+    /// <summary>The keys of the approvals that still apply, because their example gave the approved change.</summary>
     public IEnumerable<string> Shown => _sent.Where(one => one.Value).Select(one => one.Key);
 
     [GeneratedRegex("tw[0-9]{7}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]

@@ -123,7 +123,8 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         else
             GiveUpRoute(trial);
 
-        // A fork, or a write that is known to differ, would hide the other causes in its sequence.
+        // Once a request has left the builds with different data, all later replies may differ for that reason alone.
+        // So the sequence is sent again without it, to find any other difference.
         var rest = forks is []
             ? sequence.Without(suspects.IsWriter)
             : sequence.Without(request => forks.Exists(one => ReferenceEquals(one, request)));

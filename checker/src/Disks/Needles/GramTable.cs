@@ -1,3 +1,4 @@
+using System.Runtime.Intrinsics.X86;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
@@ -13,6 +14,9 @@ internal sealed class GramTable
     private const uint Shared = 1U << 31;
 
     private const int FilterBitsPerEntry = 16;
+
+    /// <summary>The number of filter lookups prefetched together, to hide cache misses.</summary>
+    private const int Batch = 32;
 
     private readonly ulong[] _filter;
     private readonly int _filterShift;
@@ -52,6 +56,43 @@ internal sealed class GramTable
     /// The total number of slots probed by insertions. It stays near the entry count even if many share a hash.
     /// </summary>
     public long Steps { get; private set; }
+
+    /// <summary>Probes eight bytes at every <c>stride</c>-th position, and verifies each possible hit.</summary>
+    /// <param name="neverSet">The bits that no pattern has. They reject most ciphertext without a lookup.</param>
+    [SkipLocalsInit]
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public unsafe void Scan<TProbe>(ReadOnlySpan<byte> text, int stride, ulong neverSet, TProbe probe)
+        where TProbe : struct, IGramProbe
+    {
+        var hashes = stackalloc ulong[Batch];
+        var places = stackalloc int[Batch];
+        var (shift, last) = (_filterShift, text.Length - sizeof(ulong));
+        fixed (byte* start = text)
+        fixed (ulong* filter = _filter)
+        {
+            for (var position = 0; position <= last;)
+            {
+                var count = 0;
+                for (; position <= last && count < Batch; position += stride)
+                {
+                    var gram = Unsafe.ReadUnaligned<ulong>(start + position);
+                    if ((gram & neverSet) != 0)
+                        continue;
+                    var hash = TProbe.Hash(gram);
+                    (hashes[count], places[count++]) = (hash, position);
+                    if (Sse.IsSupported)
+                        Sse.Prefetch0(filter + (hash >> shift));
+                }
+
+                for (var i = 0; i < count; i++)
+                {
+                    var word = filter[hashes[i] >> shift];
+                    if (MayHold(word, hashes[i]) && PassesSecondFilter(word, hashes[i]))
+                        probe.Verify(text, places[i], hashes[i]);
+                }
+            }
+        }
+    }
 
     /// <summary>Adds a number, which must be less than 2^31 and not 0.</summary>
     public void Add(ulong hash, uint number)

@@ -15,7 +15,6 @@ internal sealed class PartIndex
 
     private const int GramSize = sizeof(ulong);
     private const int Stride = ShortestPart - GramSize + 1;
-    private const int Batch = 32;
 
     private readonly IReadOnlyList<ReadOnlyMemory<byte>> _values;
     private readonly int[] _members;
@@ -63,7 +62,7 @@ internal sealed class PartIndex
         if (_beginnings is not null)
             SearchFew(text, _beginnings, matches);
         else
-            SearchMany(text, matches);
+            _table.Scan(text, Stride, _neverSet, new Probe(this, matches));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -76,44 +75,6 @@ internal sealed class PartIndex
         {
             if (beginnings.Has(Unsafe.ReadUnaligned<ushort>(ref Unsafe.Add(ref start, position))) && position >= done)
                 done = VerifyHit(text, position, Hash(Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, position))), matches);
-        }
-    }
-
-    [SkipLocalsInit]
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private unsafe void SearchMany(ReadOnlySpan<byte> text, List<PartMatch> matches)
-    {
-        // Prefetch in batches, since the filter may exceed the caches.
-        var hashes = stackalloc ulong[Batch];
-        var places = stackalloc int[Batch];
-        var shift = _table.FilterShift;
-        var neverSet = _neverSet;
-        var last = text.Length - GramSize;
-        var done = 0;
-        fixed (byte* start = text)
-        fixed (ulong* filter = _table.Filter)
-        {
-            for (var position = 0; position <= last;)
-            {
-                var count = 0;
-                for (; position <= last && count < Batch; position += Stride)
-                {
-                    var gram = Unsafe.ReadUnaligned<ulong>(start + position);
-                    if ((gram & neverSet) != 0)
-                        continue;
-                    var hash = Hash(gram);
-                    (hashes[count], places[count++]) = (hash, position);
-                    if (Sse.IsSupported)
-                        Sse.Prefetch0(filter + (hash >> shift));
-                }
-
-                for (var i = 0; i < count; i++)
-                {
-                    var word = filter[hashes[i] >> shift];
-                    if (GramTable.MayHold(word, hashes[i]) && GramTable.PassesSecondFilter(word, hashes[i]) && places[i] >= done)
-                        done = VerifyHit(text, places[i], hashes[i], matches);
-                }
-            }
         }
     }
 
@@ -155,5 +116,19 @@ internal sealed class PartIndex
         while (before < Math.Min(position, offset) && text[position - before - 1] == bytes[offset - before - 1])
             before++;
         return new PartMatch(value, offset - before, position - before, length + before);
+    }
+
+    private struct Probe(PartIndex index, List<PartMatch> matches) : IGramProbe
+    {
+        /// <summary>The end of the last fragment, within which hits are skipped.</summary>
+        private int _done;
+
+        public static ulong Hash(ulong gram) => PartIndex.Hash(gram);
+
+        public void Verify(ReadOnlySpan<byte> text, int position, ulong hash)
+        {
+            if (position >= _done)
+                _done = index.VerifyHit(text, position, hash, matches);
+        }
     }
 }

@@ -19,9 +19,6 @@ internal sealed class StrideIndex : INeedleSearch
     /// <summary>The target maximum of index entries. The stride is shortened to stay within it.</summary>
     private const int EntryBudget = 1 << 22;
 
-    /// <summary>The number of filter lookups prefetched together, to hide cache misses.</summary>
-    private const int Batch = 32;
-
     private readonly Needle[] _needles;
     private readonly GramTable _table;
 
@@ -63,49 +60,10 @@ internal sealed class StrideIndex : INeedleSearch
 
     public void Search(ReadOnlySpan<byte> text, List<Match> matches)
     {
-        if (_neverSet != 0)
-            SearchSelected(text, matches);
-        else if (_beginnings is not null)
+        if (_neverSet == 0 && _beginnings is not null)
             SearchFew(text, _beginnings, matches);
         else
-            SearchAll(text, matches);
-    }
-
-    /// <summary>Searches with a bit mask prefilter, which rejects most ciphertext without a table lookup.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private unsafe void SearchSelected(ReadOnlySpan<byte> text, List<Match> matches)
-    {
-        var hashes = stackalloc ulong[Batch];
-        var places = stackalloc int[Batch];
-        var shift = _table.FilterShift;
-        var neverSet = _neverSet;
-        var stride = Stride;
-        var last = text.Length - GramSize;
-        fixed (byte* start = text)
-        fixed (ulong* filter = _table.Filter)
-        {
-            for (var position = 0; position <= last;)
-            {
-                var count = 0;
-                for (; position <= last && count < Batch; position += stride)
-                {
-                    var gram = Unsafe.ReadUnaligned<ulong>(start + position);
-                    if ((gram & neverSet) != 0)
-                        continue;
-                    var hash = Hash(gram);
-                    (hashes[count], places[count++]) = (hash, position);
-                    if (Sse.IsSupported)
-                        Sse.Prefetch0(filter + (hash >> shift));
-                }
-
-                for (var i = 0; i < count; i++)
-                {
-                    var word = filter[hashes[i] >> shift];
-                    if (GramTable.MayHold(word, hashes[i]) && GramTable.PassesSecondFilter(word, hashes[i]))
-                        VerifyHit(text, places[i], Unsafe.ReadUnaligned<ulong>(start + places[i]), hashes[i], matches);
-                }
-            }
-        }
+            _table.Scan(text, Stride, _neverSet, new Probe(this, matches));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -120,36 +78,6 @@ internal sealed class StrideIndex : INeedleSearch
                 continue;
             var gram = Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, position));
             VerifyHit(text, position, gram, Hash(gram), matches);
-        }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private unsafe void SearchAll(ReadOnlySpan<byte> text, List<Match> matches)
-    {
-        var hashes = stackalloc ulong[Batch];
-        var shift = _table.FilterShift;
-        var stride = Stride;
-        var last = text.Length - GramSize;
-        fixed (byte* start = text)
-        fixed (ulong* filter = _table.Filter)
-        {
-            for (var position = 0; position <= last;)
-            {
-                var count = Math.Min(Batch, ((last - position) / stride) + 1);
-                for (var i = 0; i < count; i++)
-                {
-                    hashes[i] = Hash(Unsafe.ReadUnaligned<ulong>(start + position + (i * stride)));
-                    if (Sse.IsSupported)
-                        Sse.Prefetch0(filter + (hashes[i] >> shift));
-                }
-
-                for (var i = 0; i < count; i++, position += stride)
-                {
-                    var word = filter[hashes[i] >> shift];
-                    if (GramTable.MayHold(word, hashes[i]) && GramTable.PassesSecondFilter(word, hashes[i]))
-                        VerifyHit(text, position, Unsafe.ReadUnaligned<ulong>(start + position), hashes[i], matches);
-                }
-            }
         }
     }
 
@@ -186,5 +114,14 @@ internal sealed class StrideIndex : INeedleSearch
     {
         var mirrored = BinaryPrimitives.ReverseEndianness(gram);
         return ((gram + mirrored) * 0x9E3779B97F4A7C15) + ((gram ^ mirrored) * 0xC2B2AE3D27D4EB4F);
+    }
+
+    private readonly struct Probe(StrideIndex index, List<Match> matches) : IGramProbe
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public static ulong Hash(ulong gram) => StrideIndex.Hash(gram);
+
+        public void Verify(ReadOnlySpan<byte> text, int position, ulong hash) =>
+            index.VerifyHit(text, position, MemoryMarshal.Read<ulong>(text[position..]), hash, matches);
     }
 }

@@ -117,6 +117,8 @@ internal sealed class ReplicaChecker : IChecker
                 Between = one.Index == other.Index
                     ? null
                     : new EntriesBetween(run, keys, committed, one.Index, other.Index),
+                MayHaveRegistered = one.IsSnapshot ? null : new(() =>
+                    EntriesBetween.HasKeyEntryAfter(run, keys, committed, Math.Min(one.Index, other.Index))),
             };
             diff.Run();
 

@@ -1,3 +1,4 @@
+using System.IO.Hashing;
 using System.Buffers.Binary;
 using System.IO.Compression;
 
@@ -11,8 +12,8 @@ namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 internal sealed class GzipFile(Stream file) : ReadOnlyStream
 {
     private readonly GzipSource _source = new(file);
+    private readonly Crc32 _checksum = new();
     private DeflateStream? _member;
-    private uint _checksum;
     private uint _length;
     private bool _isOver;
 
@@ -25,7 +26,7 @@ internal sealed class GzipFile(Stream file) : ReadOnlyStream
             var count = _member.Read(buffer);
             if (count > 0)
             {
-                _checksum = Crc32.Update(_checksum, buffer[..count]);
+                _checksum.Append(buffer[..count]);
                 _length = unchecked(_length + (uint)count);
                 return count;
             }
@@ -50,14 +51,14 @@ internal sealed class GzipFile(Stream file) : ReadOnlyStream
     private DeflateStream Begin()
     {
         _source.SkipHeader();
-        (_checksum, _length) = (0, 0);
+        _length = 0;
         return new DeflateStream(_source, CompressionMode.Decompress, leaveOpen: true);
     }
 
     private void End()
     {
         Span<byte> trailer = stackalloc byte[8];
-        BinaryPrimitives.WriteUInt32LittleEndian(trailer, _checksum);
+        _checksum.GetHashAndReset(trailer);
         BinaryPrimitives.WriteUInt32LittleEndian(trailer[4..], _length);
         if (!_source.TakeTrailer(trailer))
             throw new InvalidDataException(

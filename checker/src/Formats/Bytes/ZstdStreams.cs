@@ -1,18 +1,13 @@
-using SharpCompress.Compressors.ZStandard;
-using SharpCompress.Compressors.ZStandard.Unsafe;
+using System.IO.Compression;
 
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>Opens zstd files that other programs wrote.</summary>
+/// <summary>Decompresses zstd, whichever program wrote it.</summary>
 internal static class ZstdStreams
 {
     /// <summary>The largest window exponent that <c>zstd --long</c> uses. The decoder's default is 27.</summary>
     private const int MaxWindowLog = 31;
 
-    public static Stream Open(Stream packed)
-    {
-        var plain = new DecompressionStream(packed);
-        plain.SetParameter(ZSTD_dParameter.ZSTD_d_windowLogMax, MaxWindowLog);
-        return plain;
-    }
+    public static Stream Open(Stream packed) =>
+        new ZstandardStream(packed, new ZstandardDecompressionOptions { MaxWindowLog2 = MaxWindowLog });
 }

@@ -1,7 +1,7 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using System.IO.Compression;
 using System.Formats.Tar;
 using Microsoft.Win32.SafeHandles;
-using SharpCompress.Compressors.ZStandard;
-using SharpCompress.Compressors.ZStandard.Unsafe;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -28,10 +28,14 @@ internal sealed class CompactedArchive(DiskFile? archive)
     /// <summary>Writes the archive, omitting each file's trimmed trailing zeros.</summary>
     public static void Write(Stream target, string folder, IEnumerable<CompactedFile> files, CancellationToken stop)
     {
-        using var compressed = new CompressionStream(target, Level, 0, leaveOpen: true);
-        compressed.SetParameter(ZSTD_cParameter.ZSTD_c_windowLog, WindowLog);
-        compressed.SetParameter(ZSTD_cParameter.ZSTD_c_enableLongDistanceMatching, 1);
-        compressed.SetParameter(ZSTD_cParameter.ZSTD_c_checksumFlag, 1);
+        var options = new ZstandardCompressionOptions
+        {
+            Quality = Level,
+            WindowLog2 = WindowLog,
+            EnableLongDistanceMatching = true,
+            AppendChecksum = true,
+        };
+        using var compressed = new ZstandardStream(target, options, leaveOpen: true);
         using var tar = new TarWriter(compressed, TarEntryFormat.Gnu, leaveOpen: true);
         foreach (var file in files)
         {
@@ -55,13 +59,13 @@ internal sealed class CompactedArchive(DiskFile? archive)
     {
         try
         {
-            using var plain = new DecompressionStream(archive.Open(), BufferSize, checkEndOfStream: true, leaveOpen: false);
+            using var plain = ZstdStreams.Open(archive.Open());
             using var tar = new TarReader(plain, leaveOpen: true);
             while (tar.GetNextEntry() is { } entry)
                 read(entry.Name, entry.DataStream ?? Stream.Null);
             plain.CopyTo(Stream.Null);
         }
-        catch (Exception e) when (e is ZstdException or InvalidDataException or EndOfStreamException
+        catch (Exception e) when (e is InvalidDataException or EndOfStreamException
             or FormatException or OverflowException)
         {
             throw new IOException($"{archive.Path} is damaged: {e.Message}", e);

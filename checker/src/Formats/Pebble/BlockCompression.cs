@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
-using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
@@ -57,11 +56,11 @@ internal static class BlockCompression
         var plain = new byte[length];
         try
         {
-            using var frame = new DecompressionStream(new MemoryStream(block[^cursor.Remaining..].ToArray()), leaveOpen: false);
+            using var frame = ZstdStreams.Open(new MemoryStream(block[^cursor.Remaining..].ToArray()));
             frame.ReadExactly(plain);
             return frame.ReadByte() < 0 ? plain : null;
         }
-        catch (Exception exception) when (exception is ZstdException or EndOfStreamException)
+        catch (Exception exception) when (exception is InvalidDataException or EndOfStreamException)
         {
             return null;
         }

@@ -77,6 +77,6 @@ internal sealed class GzipFileTests
     private static byte[] Member(byte[] plain, byte flags = 0, params byte[] parts) =>
     [
         0x1f, 0x8b, 8, flags, 0, 0, 0, 0, 0, 3, .. parts, 1, .. Little((ulong)plain.Length)[..2], .. Little(~(ulong)plain.Length)[..2], .. plain,
-        .. Little(Crc32.Update(0, plain))[..4], .. Little((ulong)plain.Length)[..4],
+        .. System.IO.Hashing.Crc32.Hash(plain), .. Little((ulong)plain.Length)[..4],
     ];
 }

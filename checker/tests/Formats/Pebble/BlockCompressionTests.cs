@@ -1,6 +1,6 @@
+using System.IO.Compression;
 using Elastickv.Jepsen.Checker.Formats.Pebble;
 using Elastickv.Jepsen.Checker.Tests.Forge;
-using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Pebble;
 
@@ -13,7 +13,7 @@ internal sealed class BlockCompressionTests
     {
         var block = ForgedBlocks.Entries(("key\u0001\0\0\0\0\0\0\0", RawBytes.Filled(90)));
         var packed = new MemoryStream();
-        using (var zstd = new CompressionStream(packed, leaveOpen: true))
+        using (var zstd = new ZstandardStream(packed, CompressionMode.Compress, leaveOpen: true))
             zstd.Write(block);
         var forged = new ForgedBlocks();
 

@@ -1,7 +1,7 @@
+using System.IO.Compression;
 using System.Formats.Tar;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Tests;
-using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
@@ -86,7 +86,7 @@ internal sealed class AuditCopiesTests : IDisposable
         }
 
         await using (var file = File.Create(_folder.At("sst/big.tar.zst")))
-        await using (var packed = new CompressionStream(file))
+        await using (var packed = new ZstandardStream(file, CompressionMode.Compress))
             await packed.WriteAsync(tar.GetBuffer().AsMemory(0, 512));
 
         (await AuditAsync($"n1=sst/{name}", "--max-unpacked", "1")).IsBadInput("--max-unpacked");

@@ -4,7 +4,6 @@ using K4os.Compression.LZ4.Streams;
 using SharpCompress.Compressors.BZip2;
 using SharpCompress.Compressors.LZMA;
 using SharpCompress.Compressors.Xz;
-using SharpCompress.Compressors.ZStandard;
 using PackedMode = SharpCompress.Compressors.CompressionMode;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
@@ -20,7 +19,7 @@ internal sealed record Packing(string Name, int HeaderSize, Func<Stream, Stream?
     public static readonly Packing Gzip = new("a gzip stream", 4, packed => new GZipStream(packed, CompressionMode.Decompress)) { IsMarked = true };
     public static readonly Packing Zlib = new("a zlib stream", 4, packed => new ZLibStream(packed, CompressionMode.Decompress));
     public static readonly Packing Deflate = new("a deflate stream", 4, packed => new DeflateStream(packed, CompressionMode.Decompress));
-    public static readonly Packing Zstandard = new("a zstd stream", 4, packed => new DecompressionStream(packed, checkEndOfStream: false, leaveOpen: false)) { IsMarked = true };
+    public static readonly Packing Zstandard = new("a zstd stream", 4, ZstdStreams.Open) { IsMarked = true };
     public static readonly Packing Xz = new("an xz stream", 6, packed => new XZStream(packed)) { IsMarked = true };
     public static readonly Packing Lz4 = new("an lz4 stream", 4, packed => LZ4Stream.Decode(packed)) { IsMarked = true };
     public static readonly Packing Snappy = new("a snappy stream", 10, packed => new SnappyFrames(packed)) { IsMarked = true };

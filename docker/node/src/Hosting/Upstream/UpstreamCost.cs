@@ -27,7 +27,10 @@ internal sealed class UpstreamCost : IDisposable
 
     private UpstreamCost(SafeFileHandle space) => _space = space;
 
-    /// <summary>Pays for the start, and goes on paying until disposed. Returns null unless the variable asks.</summary>
+    /// <summary>
+    /// Uses as much disk space and CPU time as elastickv does, until disposed, so that measured times resemble the real
+    /// ones. Returns null unless <see cref="Variable"/> is <c>upstream</c>.
+    /// </summary>
     /// <exception cref="IOException">The disk has no room for the logs.</exception>
     public static UpstreamCost? Start(NodeOptions options, Func<string, string?> environment)
     {

@@ -17,24 +17,17 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 /// its runs.
 /// </summary>
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-internal sealed class PartialStoreTests : IDisposable
+internal sealed class PartialStoreTests : StorePageTests
 {
-    private readonly TestFolder _folder = new();
-    private readonly List<string> _troubles = [];
     private readonly List<string> _runs = [];
-    private Chromium? _chromium;
-    private StoreServer? _server;
-    private IPage _page = null!;
 
-    [OneTimeSetUp]
-    public async Task StartAsync()
+    protected override async Task FillStoreAsync()
     {
-        _chromium = await Chromium.StartAsync();
         await AddRunAsync(
             "rollout-quiet", isArchived: true, Wrong("U-8"), Wrong("U-70"), Wrong(null, "LTRIM is wrong"));
         await AddRunAsync("restart-after-bootstrap", isArchived: true, Wrong("U-8") with { Signature = "stale-read" });
         await AddRunAsync("rollout-later", isArchived: false, Wrong("U-80"), Wrong(null, "DEL is wrong"));
-        var campaign = Directory.CreateDirectory(_folder.At("campaigns/renamed")).FullName;
+        var campaign = Directory.CreateDirectory(Folder.At("campaigns/renamed")).FullName;
         await File.WriteAllTextAsync($"{campaign}/order.json", """{"campaign": "nightly", "shard": "1/1"}""");
         await File.WriteAllTextAsync(
             $"{campaign}/runs.jsonl", """{"id":"gone seed 1","seconds":1,"folder":"/ci/gone/1","error":null}""" + "\n");
@@ -47,33 +40,17 @@ internal sealed class PartialStoreTests : IDisposable
         await File.WriteAllTextAsync(
             $"{campaign}/promises.html",
             $"""<a href="../../gone/1/report.html">gone</a> <a href="../../{_runs[0]}/plan.json">kept</a>""");
-        _server = await StoreServer.StartAsync(_folder.Path, archive: null, port: 0);
     }
-
-    [OneTimeTearDown]
-    public async Task StopAsync()
-    {
-        if (_chromium is not null)
-            await _chromium.DisposeAsync();
-        if (_server is not null)
-            await _server.DisposeAsync();
-    }
-
-    public void Dispose() => _folder.Dispose();
-
-    [TearDown]
-    public void CheckTroubles() => Assert.That(
-        _troubles.Where(trouble => !trouble.StartsWith("Failed to load", StringComparison.Ordinal)), Is.Empty);
 
     [Test]
     public async Task Trends_have_a_row_for_each_bug_which_leads_to_its_runs_despite_the_filters()
     {
         await OpenAsync("view=trends&only=new&hide=valid");
-        await Assertions.Expect(_page.Locator("#trends th .soft"))
+        await Assertions.Expect(Page.Locator("#trends th .soft"))
             .ToContainTextAsync(["new · 1 run", "U-8 · 2 runs", "U-70 · 1 run"]);
-        Assert.That(await _page.InnerTextAsync("#missing"), Does.Contain("1 of the store's runs"));
+        Assert.That(await Page.InnerTextAsync("#missing"), Does.Contain("1 of the store's runs"));
 
-        await _page.ClickAsync("#trends th:has-text('U-8') .link");
+        await Page.ClickAsync("#trends th:has-text('U-8') .link");
 
         Assert.That(await ListRunsAsync(), Is.EquivalentTo(_runs[..2]));
     }
@@ -82,9 +59,9 @@ internal sealed class PartialStoreTests : IDisposable
     public async Task A_comparison_pairs_causes_by_identity_and_shows_builds_and_faults()
     {
         await OpenAsync($"run={_runs[0]}&with={_runs[1]}");
-        await _page.WaitForSelectorAsync("#details .beside");
+        await Page.WaitForSelectorAsync("#details .beside");
 
-        var rows = await _page.Locator("#details .beside tr").AllInnerTextsAsync();
+        var rows = await Page.Locator("#details .beside tr").AllInnerTextsAsync();
 
         Assert.That(rows, Is.SupersetOf((string[])
         [
@@ -101,11 +78,11 @@ internal sealed class PartialStoreTests : IDisposable
     {
         await OpenAsync("text=quiet");
 
-        await _page.Keyboard.PressAsync("Tab");
-        await _page.Keyboard.PressAsync("Enter");
+        await Page.Keyboard.PressAsync("Tab");
+        await Page.Keyboard.PressAsync("Enter");
 
         Assert.That(
-            await _page.EvaluateAsync<string>("[document.activeElement.id, location.hash].join()"),
+            await Page.EvaluateAsync<string>("[document.activeElement.id, location.hash].join()"),
             Is.EqualTo("list,#text=quiet"));
     }
 
@@ -114,15 +91,15 @@ internal sealed class PartialStoreTests : IDisposable
     {
         await OpenAsync("view=campaigns");
 
-        await Assertions.Expect(_page.Locator("#campaigns .mark.invalid")).ToBeDisabledAsync();
-        Assert.That(await _page.InnerTextAsync("#campaigns"), Does.Contain("Jul 2026"));
+        await Assertions.Expect(Page.Locator("#campaigns .mark.invalid")).ToBeDisabledAsync();
+        Assert.That(await Page.InnerTextAsync("#campaigns"), Does.Contain("Jul 2026"));
         Assert.That(await ReadColorAsync("#campaigns .mark"), Is.EqualTo(await ReadColorAsync(".conclusion .invalid")));
-        await _page.GotoAsync($"{_server!.Address}runs/campaigns/renamed/promises.html");
-        Assert.That(await _page.InnerTextAsync("body"), Is.EqualTo("gone kept"));
-        Assert.That(await _page.Locator("a").AllInnerTextsAsync(), Is.EqualTo(["kept"]));
+        await Page.GotoAsync($"{_server!.Address}runs/campaigns/renamed/promises.html");
+        Assert.That(await Page.InnerTextAsync("body"), Is.EqualTo("gone kept"));
+        Assert.That(await Page.Locator("a").AllInnerTextsAsync(), Is.EqualTo(["kept"]));
 
         Task<string> ReadColorAsync(string selector) =>
-            _page.Locator(selector).EvaluateAsync<string>("one => getComputedStyle(one).color");
+            Page.Locator(selector).EvaluateAsync<string>("one => getComputedStyle(one).color");
     }
 
     [Test]
@@ -130,29 +107,29 @@ internal sealed class PartialStoreTests : IDisposable
     {
         await OpenAsync($"run={_runs[0]}&with=gone/1");
 
-        await Assertions.Expect(_page.Locator("#details")).ToContainTextAsync("There is no run gone/1");
+        await Assertions.Expect(Page.Locator("#details")).ToContainTextAsync("There is no run gone/1");
     }
 
     [Test]
     public async Task Once_the_server_has_stopped_a_click_says_so()
     {
         await OpenAsync($"run={_runs[0]}");
-        await _page.WaitForSelectorAsync("#details .replay");
-        await _page.RouteAsync("**/*", route => route.AbortAsync());
+        await Page.WaitForSelectorAsync("#details .replay");
+        await Page.RouteAsync("**/*", route => route.AbortAsync());
 
-        await _page.ClickAsync($"[data-run='{_runs[1]}']");
-        await Assertions.Expect(_page.Locator("#details > [role=alert]")).ToContainTextAsync("does not answer");
-        await _page.ClickAsync("#views >> text=Trends");
-        await Assertions.Expect(_page.Locator("#trends")).ToContainTextAsync("does not answer");
+        await Page.ClickAsync($"[data-run='{_runs[1]}']");
+        await Assertions.Expect(Page.Locator("#details > [role=alert]")).ToContainTextAsync("does not answer");
+        await Page.ClickAsync("#views >> text=Trends");
+        await Assertions.Expect(Page.Locator("#trends")).ToContainTextAsync("does not answer");
     }
 
     [Test]
     public async Task A_phone_shows_the_whole_name_of_a_run_and_an_unknown_view_is_ignored()
     {
         await OpenAsync("view=foo");
-        await _page.SetViewportSizeAsync(390, 800);
+        await Page.SetViewportSizeAsync(390, 800);
 
-        var name = _page.GetByText("restart-after-bootstrap", new() { Exact = true });
+        var name = Page.GetByText("restart-after-bootstrap", new() { Exact = true });
 
         await Assertions.Expect(name).ToBeInViewportAsync(new() { Ratio = 1 });
         Assert.That(await name.EvaluateAsync<bool>("cell => cell.scrollWidth <= cell.clientWidth"), Is.True);
@@ -163,9 +140,9 @@ internal sealed class PartialStoreTests : IDisposable
     {
         await OpenAsync("");
 
-        await _page.ClickAsync("[data-verdict=invalid]");
+        await Page.ClickAsync("[data-verdict=invalid]");
         Assert.That(await ListRunsAsync(), Is.EquivalentTo([_runs[0], _runs[2]]));
-        await _page.ClickAsync("[data-verdict=invalid]");
+        await Page.ClickAsync("[data-verdict=invalid]");
         Assert.That(await ListRunsAsync(), Is.EquivalentTo(_runs));
     }
 
@@ -182,7 +159,7 @@ internal sealed class PartialStoreTests : IDisposable
     /// <summary>Each run has a build of its own, and all but the first have a fault.</summary>
     private async Task AddRunAsync(string name, bool isArchived, params Cause[] causes)
     {
-        var (store, number) = (new RunStore(_folder.Path), _runs.Count);
+        var (store, number) = (new RunStore(Folder.Path), _runs.Count);
         var run = store.Create(name, ArchiveSample.Start.AddMinutes(number));
         var verdict = new RunVerdict([OutcomeSample.Result(Verdict.Invalid, causes[0].First)])
         {
@@ -204,14 +181,5 @@ internal sealed class PartialStoreTests : IDisposable
     }
 
     private Task<string[]> ListRunsAsync() =>
-        _page.EvaluateAsync<string[]>("[...document.querySelectorAll('[data-run]')].map(row => row.dataset.run)");
-
-    private async Task OpenAsync(string address)
-    {
-        _troubles.Clear();
-        _page = await _chromium!.OpenAsync(_troubles);
-        await _page.Context.RouteAsync($"{_server!.Address}**", PageRequests.FetchOutsideBrowserAsync);
-        await _page.GotoAsync($"{_server.Address}#{address}");
-        await _page.WaitForFunctionAsync("() => globalThis.store");
-    }
+        Page.EvaluateAsync<string[]>("[...document.querySelectorAll('[data-run]')].map(row => row.dataset.run)");
 }

@@ -15,65 +15,42 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
 
 /// <summary>The page of a store with a merged campaign, and runs of two builds and of the reference node.</summary>
 [FixtureLifeCycle(LifeCycle.SingleInstance)]
-internal sealed class StoreViewsTests : IDisposable
+internal sealed class StoreViewsTests : StorePageTests
 {
     private const string Commit = "d9a031d5c0ffee00112233445566778899aabbcc";
 
     private static readonly KnownIssue Listed = KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-14");
 
-    private readonly TestFolder _folder = new();
-    private readonly List<string> _troubles = [];
     private readonly List<RunFolder> _runs = [];
-    private Chromium? _chromium;
-    private StoreServer? _server;
-    private IPage _page = null!;
 
-    [OneTimeSetUp]
-    public async Task StartAsync()
+    protected override async Task FillStoreAsync()
     {
-        _chromium = await Chromium.StartAsync();
         var build = new RunSubject("process", "/ci/elastickv") { IsNamed = true, Digest = "sha256:aaaaaaaa" };
         await AddRunAsync(seed: 1, build, Found("a symptom", $"{Listed}"), Found("LLEN is wrong"));
         await AddRunAsync(seed: 12, build with { Digest = "sha256:bbbbbbbb", Arguments = ["--fast"] });
         await AddRunAsync(seed: 3, new("process", "/ci/node") { Commit = Commit }, Found("another", "U-140 a-link"));
         await File.WriteAllTextAsync(
-            Path.Combine(Directory.CreateDirectory(_folder.At("campaigns/merged")).FullName, "verdict.json"),
+            Path.Combine(Directory.CreateDirectory(Folder.At("campaigns/merged")).FullName, "verdict.json"),
             $$"""
             {"campaign": "nightly", "verdict": "invalid", "headline": "INVALID: 2 runs", "runs": [
               {"id": "a seed 1", "verdict": "unknown", "reason": "inconclusive", "seconds": 1.5, "folder": "/x/a/1"},
               {"id": "a seed 1", "verdict": "invalid", "seconds": 2, "folder": "/ci/{{_runs[0].Label}}"},
               {"id": "b seed 1", "verdict": "unknown", "reason": "not-tested", "seconds": 3}]}
             """);
-        _server = await StoreServer.StartAsync(_folder.Path, archive: null, port: 0);
     }
-
-    [OneTimeTearDown]
-    public async Task StopAsync()
-    {
-        if (_chromium is not null)
-            await _chromium.DisposeAsync();
-        if (_server is not null)
-            await _server.DisposeAsync();
-    }
-
-    public void Dispose() => _folder.Dispose();
-
-    [TearDown]
-    public void CheckTroubles() => Assert.That(
-        _troubles.Where(trouble => !trouble.StartsWith("Failed to load", StringComparison.Ordinal)), Is.Empty);
 
     [Test]
     public async Task A_merged_campaign_is_listed_with_one_count_and_leads_to_its_runs()
     {
         await OpenAsync("view=campaigns");
 
-        await Assertions.Expect(_page.Locator("#campaigns h2")).ToHaveTextAsync("nightly");
+        await Assertions.Expect(Page.Locator("#campaigns h2")).ToHaveTextAsync("nightly");
         Assert.That(
-            await _page.InnerTextAsync("#campaigns"),
+            await Page.InnerTextAsync("#campaigns"),
             Does.Contain("INVALID: 2 runs").And.Not.Contain("3 runs").And.Not.Contain("unfinished"));
-        Assert.That(await _page.GetAttributeAsync(".mark.untested", "title"), Does.StartWith("Not tested: b"));
-        await _page.ClickAsync("#campaigns .mark.invalid");
-        await Assertions.Expect(_page.Locator("#details .top p")).ToHaveTextAsync(_runs[0].Label);
+        Assert.That(await Page.GetAttributeAsync(".mark.untested", "title"), Does.StartWith("Not tested: b"));
+        await Page.ClickAsync("#campaigns .mark.invalid");
+        await Assertions.Expect(Page.Locator("#details .top p")).ToHaveTextAsync(_runs[0].Label);
     }
 
     [Test]
@@ -81,11 +58,11 @@ internal sealed class StoreViewsTests : IDisposable
     {
         await OpenAsync("view=trends");
 
-        await Assertions.Expect(_page.Locator(".speeds tr:first-child th:first-child"))
+        await Assertions.Expect(Page.Locator(".speeds tr:first-child th:first-child"))
             .ToHaveTextAsync(["elastickv, 2 builds", "the reference node, 1 build"]);
-        Assert.That(await _page.InnerTextAsync("#trends"), Does.Not.Contain("% flaky").And.Contain(Listed.Summary));
-        await _page.Keyboard.PressAsync("ArrowDown");
-        Assert.That(await _page.EvaluateAsync<string>("location.hash"), Is.EqualTo("#view=trends"));
+        Assert.That(await Page.InnerTextAsync("#trends"), Does.Not.Contain("% flaky").And.Contain(Listed.Summary));
+        await Page.Keyboard.PressAsync("ArrowDown");
+        Assert.That(await Page.EvaluateAsync<string>("location.hash"), Is.EqualTo("#view=trends"));
     }
 
     [Test]
@@ -93,14 +70,14 @@ internal sealed class StoreViewsTests : IDisposable
     {
         await OpenAsync($"run={_runs[0].Label}&with={_runs[1].Label}");
 
-        await Assertions.Expect(_page.Locator(".beside tr:has(td a) th"))
+        await Assertions.Expect(Page.Locator(".beside tr:has(td a) th"))
             .ToHaveTextAsync(["LLEN is wrong", $"U-14: {Listed.Summary}"]);
-        Assert.That(await _page.GetAttributeAsync(".beside .new a", "href"), Does.EndWith("report.html#finding=2"));
+        Assert.That(await Page.GetAttributeAsync(".beside .new a", "href"), Does.EndWith("report.html#finding=2"));
         Assert.That(
-            await _page.Locator(".beside .differs").AllInnerTextsAsync(),
+            await Page.Locator(".beside .differs").AllInnerTextsAsync(),
             Does.Contain("node-args\t–\t--fast").And.Contain("snapshot-count\t1\t12"));
-        await _page.Locator(".beside th a").Last.ClickAsync();
-        await Assertions.Expect(_page.Locator("#details .top p")).ToHaveTextAsync(_runs[1].Label);
+        await Page.Locator(".beside th a").Last.ClickAsync();
+        await Assertions.Expect(Page.Locator("#details .top p")).ToHaveTextAsync(_runs[1].Label);
     }
 
     [Test]
@@ -115,9 +92,9 @@ internal sealed class StoreViewsTests : IDisposable
 
         foreach (var (text, runs) in searches)
         {
-            await _page.FillAsync("#text", text);
+            await Page.FillAsync("#text", text);
             Assert.That(
-                await _page.Locator("[data-run]").EvaluateAllAsync<string[]>("all => all.map(row => row.dataset.run)"),
+                await Page.Locator("[data-run]").EvaluateAllAsync<string[]>("all => all.map(row => row.dataset.run)"),
                 Is.EquivalentTo(runs.Select(number => _runs[number].Label)),
                 text);
         }
@@ -127,13 +104,13 @@ internal sealed class StoreViewsTests : IDisposable
     public async Task A_second_run_opens_at_its_top_and_titles_a_known_bug_by_its_entry()
     {
         await OpenAsync($"run={_runs[2].Label}");
-        await _page.SetViewportSizeAsync(1400, 400);
-        await _page.Locator("#details .copy").FocusAsync();
+        await Page.SetViewportSizeAsync(1400, 400);
+        await Page.Locator("#details .copy").FocusAsync();
 
-        await _page.ClickAsync($"[data-run='{_runs[0].Label}']");
+        await Page.ClickAsync($"[data-run='{_runs[0].Label}']");
 
-        await Assertions.Expect(_page.Locator("#known-causes .link")).ToHaveTextAsync(Listed.Summary!);
-        await Assertions.Expect(_page.Locator("#details .top h2")).ToBeInViewportAsync();
+        await Assertions.Expect(Page.Locator("#known-causes .link")).ToHaveTextAsync(Listed.Summary!);
+        await Assertions.Expect(Page.Locator("#details .top h2")).ToBeInViewportAsync();
     }
 
     [Test]
@@ -142,16 +119,16 @@ internal sealed class StoreViewsTests : IDisposable
         var (run, whole) = (_runs[1], await File.ReadAllTextAsync(_runs[1].Verdict));
         await File.WriteAllTextAsync(run.Verdict, whole[..^20]);
         await OpenAsync($"run={run.Label}");
-        await Assertions.Expect(_page.Locator("#details .files")).ToContainTextAsync("plan.json");
-        Assert.That(await _page.InnerTextAsync("#details"), Does.Contain("is damaged").And.Contain(" judge "));
+        await Assertions.Expect(Page.Locator("#details .files")).ToContainTextAsync("plan.json");
+        Assert.That(await Page.InnerTextAsync("#details"), Does.Contain("is damaged").And.Contain(" judge "));
 
         File.Delete(run.Verdict);
-        await _page.EvaluateAsync("dispatchEvent(new Event('focus'))");
-        await Assertions.Expect(_page.Locator("#details .top h2")).ToHaveTextAsync("No verdict");
+        await Page.EvaluateAsync("dispatchEvent(new Event('focus'))");
+        await Assertions.Expect(Page.Locator("#details .top h2")).ToHaveTextAsync("No verdict");
         await File.WriteAllTextAsync(run.Verdict, whole);
-        await _page.EvaluateAsync("dispatchEvent(new Event('focus'))");
+        await Page.EvaluateAsync("dispatchEvent(new Event('focus'))");
 
-        await Assertions.Expect(_page.Locator("#details .top h2")).ToHaveClassAsync("valid");
+        await Assertions.Expect(Page.Locator("#details .top h2")).ToHaveClassAsync("valid");
     }
 
     private static Cause Found(string what, string? issue = null) =>
@@ -160,7 +137,7 @@ internal sealed class StoreViewsTests : IDisposable
     /// <summary>All runs are of one kind. Only the valid one has a fault.</summary>
     private async Task AddRunAsync(int seed, RunSubject subject, params Cause[] causes)
     {
-        var (store, number) = (new RunStore(_folder.Path), _runs.Count);
+        var (store, number) = (new RunStore(Folder.Path), _runs.Count);
         var run = store.Create("rollout", ArchiveSample.Start.AddMinutes(number));
         var outcome = causes is [] ? Verdict.Valid : Verdict.Invalid;
         var verdict = new RunVerdict([OutcomeSample.Result(outcome, [.. causes.Select(cause => cause.First)])])
@@ -186,14 +163,5 @@ internal sealed class StoreViewsTests : IDisposable
         };
         archived = archived with { Outline = outline, Verdict = verdict };
         await new SqliteArchive(store.Archive).AddAsync(archived, default);
-    }
-
-    private async Task OpenAsync(string address)
-    {
-        _troubles.Clear();
-        _page = await _chromium!.OpenAsync(_troubles);
-        await _page.Context.RouteAsync($"{_server!.Address}**", PageRequests.FetchOutsideBrowserAsync);
-        await _page.GotoAsync($"{_server.Address}#{address}");
-        await _page.WaitForFunctionAsync("() => globalThis.store");
     }
 }

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Buffers.Binary;
 using System.Formats.Tar;
 using System.Globalization;
@@ -6,7 +7,6 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
-using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
@@ -38,7 +38,7 @@ internal sealed class AuditBench(TextWriter output)
         await File.WriteAllBytesAsync(kek, _kek, cancellationToken);
         var snapshot = Path.Combine(backup, $"snapshot{DataPaths.SnapshotExtension}");
         WriteSnapshot(snapshot, WriteSidecar(backup), rows, cancellationToken);
-        await using (var packed = new CompressionStream(File.Create(archive), 1, 0, leaveOpen: false))
+        await using (var packed = new ZstandardStream(File.Create(archive), CompressionLevel.Fastest))
             await TarFile.CreateFromDirectoryAsync(backup, packed, includeBaseDirectory: false, cancellationToken);
 
         var audit =
