@@ -6,7 +6,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Verdicts;
 [TestFixture]
 internal sealed class RuleAndTableTests
 {
-    private static readonly Standard[] Scripted = [Standard.Step, Standard.Call, Standard.Loss, Standard.Request];
+    private static readonly EvidenceThreshold[] Scripted =
+        [EvidenceThreshold.Step, EvidenceThreshold.Call, EvidenceThreshold.Loss, EvidenceThreshold.Request];
 
     [TestCase(7, 7, 0, ExpectedResult = Ruling.Worse)]
     [TestCase(7, 20, 0, ExpectedResult = Ruling.Worse)]
@@ -20,20 +21,20 @@ internal sealed class RuleAndTableTests
     [TestCase(0, 3, 3, ExpectedResult = Ruling.Absent)]
     [TestCase(0, 0, 0, ExpectedResult = Ruling.Undecided)]
     public Ruling The_counts_of_a_step_decide(int shown, int trials, int shownByBase) =>
-        Rule.Decide(new(Severity.Grave, Standard.Step, new(shown, trials), new Tally(shownByBase, trials)));
+        Rule.Decide(new(Severity.Grave, EvidenceThreshold.Step, new(shown, trials), new Tally(shownByBase, trials)));
 
     [TestCase(1, false, ExpectedResult = Ruling.Alike)]
     [TestCase(1, true, ExpectedResult = Ruling.Absent)]
     [TestCase(7, true, ExpectedResult = Ruling.Alike)]
     public Ruling Without_a_base_only_silence_must_recur(int shown, bool isRacy) =>
-        Rule.Decide(new(Severity.Outage, Standard.Step, new(shown, 7), Base: null) { IsRacy = isRacy });
+        Rule.Decide(new(Severity.Outage, EvidenceThreshold.Step, new(shown, 7), Base: null) { IsRacy = isRacy });
 
     [Test]
     public void Nothing_excuses_a_grave_finding_or_an_outage_of_the_candidate_alone(
         [Values(Severity.Grave, Severity.Outage)] Severity severity,
         [Values(Ruling.Worse, Ruling.Undecided, Ruling.Once)] Ruling ruling,
-        [Values] Reference reference) =>
-        Assert.That(ExitTable.Decide(ruling, severity, reference, isExcused: true), Is.Not.EqualTo(Verdict.Valid));
+        [Values] ComparedWith comparedWith) =>
+        Assert.That(ExitTable.Decide(ruling, severity, comparedWith, isExcused: true), Is.Not.EqualTo(Verdict.Valid));
 
     [Test]
     public void Another_hit_never_lets_a_finding_pass_that_had_failed()
@@ -57,7 +58,7 @@ internal sealed class RuleAndTableTests
         var (random, blamed) = (new Random(2), 0);
         for (var round = 0; round < 2000; round++)
         {
-            var found = new TriedFinding(Severity.Outage, Standard.Step, default, default(Tally));
+            var found = new TriedFinding(Severity.Outage, EvidenceThreshold.Step, default, default(Tally));
             while (Rule.NeedsTrial(found))
             {
                 var (ours, theirs) = (random.NextDouble() < rate, random.NextDouble() < rate);
@@ -71,5 +72,5 @@ internal sealed class RuleAndTableTests
     }
 
     private static Verdict Decide(TriedFinding found) =>
-        ExitTable.Decide(Rule.Decide(found), found.Severity, Reference.Base);
+        ExitTable.Decide(Rule.Decide(found), found.Severity, ComparedWith.Base);
 }

@@ -62,7 +62,7 @@ internal sealed class EngineExamination(TimeProvider time, string? build, Immuta
         var found = await ImageAsync(engine, "node image", DockerClusterOptions.DefaultImage, NodeRemedy, cancellationToken);
         if (found.Grade != Grade.Good || build is null)
             return found;
-        var image = await engine.Things.FindImageAsync(DockerClusterOptions.DefaultImage, cancellationToken);
+        var image = await engine.Resources.FindImageAsync(DockerClusterOptions.DefaultImage, cancellationToken);
         return image?.Labels.GetValueOrDefault(DockerClusterOptions.BuildLabel) == build
             ? found
             : found with { Grade = Grade.Limited, Finding = $"{found.Finding}, from a different build: runs use it only with --driver docker", Remedy = "make images" };
@@ -70,7 +70,7 @@ internal sealed class EngineExamination(TimeProvider time, string? build, Immuta
 
     private static async Task<Examination> ImageAsync(
         EngineClient engine, string subject, string name, string remedy, CancellationToken cancellationToken) =>
-        await engine.Things.FindImageAsync(name, cancellationToken) is { } image
+        await engine.Resources.FindImageAsync(name, cancellationToken) is { } image
             ? new Examination(subject, Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{name}, {image.Size >> 20} MB"))
             : new Examination(subject, Grade.Limited, $"{name} has not been built", remedy);
 

@@ -357,7 +357,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// <summary>Replays of an exit are slow, and only a listed bug ends an unchanged node by chance.</summary>
     private TriedFinding BeginCount(Suspect suspect) => new(
         suspect.Severity,
-        suspect.Actual.Exit is { } exit && KnownExits.Find(exit, Judge.Known) is null ? Standard.Loss : Standard.Call,
+        suspect.Actual.Exit is { } exit && KnownExits.Find(exit, Judge.Known) is null
+            ? EvidenceThreshold.Loss
+            : EvidenceThreshold.Call,
         new(1, 1),
         new Tally(0, 1));
 

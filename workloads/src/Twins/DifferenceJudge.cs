@@ -178,9 +178,9 @@ internal sealed class DifferenceJudge
     private static TwinReport AddLoss(TwinReport report, TwinDifference loss, int count, bool hasBase)
     {
         var (reference, theirs) = hasBase && report.Baseline != TwinReport.Clear
-            ? (Reference.Base, new Tally(0, count))
-            : (Reference.None, default(Tally?));
-        var ruling = Rule.Decide(new(loss.Severity, Standard.Loss, new(count, count), theirs));
+            ? (ComparedWith.Base, new Tally(0, count))
+            : (ComparedWith.None, default(Tally?));
+        var ruling = Rule.Decide(new(loss.Severity, EvidenceThreshold.Loss, new(count, count), theirs));
         return ExitTable.Decide(ruling, loss.Severity, reference) == Verdict.Invalid
             ? report with { Differences = report.Differences.Add(loss) }
             : report with

@@ -12,7 +12,7 @@ internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
     /// The thresholds for confirming or dismissing a difference between builds on replay. They count batches rather
     /// than replies, because one stall affects many replies.
     /// </summary>
-    private static readonly int Hits = Standard.Request.Hits, MaxMisses = 2;
+    private static readonly int Hits = EvidenceThreshold.Request.MinSightings, MaxMisses = 2;
 
     private const int MaxSuspects = 4, Copies = 4, Neighbours = 8;
 

@@ -17,7 +17,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     /// How often the candidate must produce an outcome, before the baseline does once, for the outcome to count as new.
     /// An outcome that merely doubled in frequency passes once in 190,000 times.
     /// </summary>
-    private static readonly int Hits = Standard.Race.Hits;
+    private static readonly int Hits = EvidenceThreshold.Race.MinSightings;
 
     public List<TwinDifference> Differences { get; } = [];
 

@@ -74,7 +74,7 @@ internal sealed class RefusalCheck(TwinPair pair, DifferenceJudge judge)
 
     private async Task<bool> IsProvenAsync(Effect first, CancellationToken stop)
     {
-        var found = new TriedFinding(Severity.Grave, Standard.Request, new(1, 1), new Tally(0, 1));
+        var found = new TriedFinding(Severity.Grave, EvidenceThreshold.Request, new(1, 1), new Tally(0, 1));
         while (Rule.NeedsTrial(found))
         {
             var again = first with

@@ -134,7 +134,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         : $"{suspect.Sequence.Table.Protocol}: {(suspect.Expected.IsError ? suspect.Words : suspect.Actual.Text)}";
 
     private static int CountHits(Suspect suspect) =>
-        (suspect.Actual.IsLost ? Standard.Loss : Standard.Request).Hits;
+        (suspect.Actual.IsLost ? EvidenceThreshold.Loss : EvidenceThreshold.Request).MinSightings;
 
     /// <summary>
     /// Checks whether similar differences cover this one, so that it needs no separate report or approval.

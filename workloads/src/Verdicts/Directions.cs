@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Verdicts;
 internal static class Directions
 {
     /// <summary>Applies the first rule that matches. docs/approve.md prints them as a table.</summary>
-    public static Direction Decide(Ending old, Ending now, Circumstances step = default) => (old, now) switch
+    public static Direction Decide(Ending old, Ending now, DifferenceContext step = default) => (old, now) switch
     {
         (Lacks, not Lacks) => Direction.New,
         _ when old == now => now == Accepts ? Direction.Changed : Direction.Reworded,

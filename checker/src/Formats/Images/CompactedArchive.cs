@@ -1,6 +1,6 @@
-using Elastickv.Jepsen.Checker.Formats.Bytes;
-using System.IO.Compression;
 using System.Formats.Tar;
+using System.IO.Compression;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Microsoft.Win32.SafeHandles;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;

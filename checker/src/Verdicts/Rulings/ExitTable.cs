@@ -8,16 +8,16 @@ internal static class ExitTable
     /// Whether an approval, a fix, a safer or new behaviour, or <c>--accept-rare</c> speaks for this very finding.
     /// </param>
     public static Verdict Decide(
-        Ruling ruling, Severity severity, Reference reference, bool isListed = false, bool isExcused = false) =>
-        (ruling, severity, reference) switch
+        Ruling ruling, Severity severity, ComparedWith comparedWith, bool isListed = false, bool isExcused = false) =>
+        (ruling, severity, comparedWith) switch
         {
             (Ruling.Absent, _, _) => Verdict.Valid,
             _ when isExcused && MayBeExcused(severity) => Verdict.Valid,
             (Ruling.Worse, _, _) => Verdict.Invalid,
             (Ruling.Alike or Ruling.Once, _, _) when isListed => Verdict.Valid,
-            (_, Severity.Grave, Reference.LastGood) => Verdict.Invalid,
+            (_, Severity.Grave, ComparedWith.LastGood) => Verdict.Invalid,
             (Ruling.Undecided, _, _) => Verdict.Unknown,
-            (_, _, Reference.None) => Verdict.Invalid,
+            (_, _, ComparedWith.None) => Verdict.Invalid,
             (Ruling.Once, Severity.Grave or Severity.Outage, _) => Verdict.Unknown,
             _ => Verdict.Valid,
         };

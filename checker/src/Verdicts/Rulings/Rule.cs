@@ -23,12 +23,12 @@ internal static class Rule
         return found switch
         {
             _ when sightings == 0 => ours.Runs == 0 ? Ruling.Undecided : Ruling.Absent,
-            { Base: null } when !found.IsRacy || sightings >= found.Standard.Hits => Ruling.Alike,
+            { Base: null } when !found.IsRacy || sightings >= found.Threshold.MinSightings => Ruling.Alike,
             _ when IsProvenWorse(found) => Ruling.Worse,
             _ when theirs.Shown > 0 => SeemsWorse(found) ? Ruling.Undecided : Ruling.Alike,
             { IsListed: true } when IsRare(ours, isListed: true) => Ruling.Alike,
             { Base.Runs: 0 } => Ruling.Undecided,
-            _ when sightings > 1 || ours.Runs <= found.Standard.Patience => Ruling.Undecided,
+            _ when sightings > 1 || ours.Runs <= found.Threshold.QuietTrials => Ruling.Undecided,
             _ => found.IsRacy ? Ruling.Absent : Ruling.Once,
         };
     }
@@ -36,13 +36,13 @@ internal static class Rule
     /// <summary>Checks whether another trial of a scripted test may still change its ruling.</summary>
     public static bool NeedsTrial(TriedFinding found)
     {
-        var (ours, (hits, patience)) = (found.Candidate, found.Standard);
+        var (ours, (hits, quietTrials)) = (found.Candidate, found.Threshold);
         if (ours.Shown == 0 || ours.Runs >= MaxTrials || Decide(found) == Ruling.Worse)
             return ours.Runs == 0;
         if (found.Base is { Shown: > 0 } theirs)
             return IsFarMoreFrequent(ours, theirs);
         return (found.Base is not null || (found.IsRacy && ours.Shown < hits))
-            && (ours.Shown == ours.Runs || ours.Runs <= (ours.Shown == 1 ? 1 : 2 * ours.Shown) * patience);
+            && (ours.Shown == ours.Runs || ours.Runs <= (ours.Shown == 1 ? 1 : 2 * ours.Shown) * quietTrials);
     }
 
     /// <summary>Whether the candidate's rate is at least 50 percentage points above the base's.</summary>
@@ -57,13 +57,13 @@ internal static class Rule
         tally.Runs >= (RateFactor * tally.Shown) + (isListed ? 2 : 3);
 
     /// <summary>Checks whether the candidate's rate alone proves it worse than the base.</summary>
-    public static bool IsProvenMoreFrequent(TriedFinding found) => found is { Base: { } theirs, Standard: var test }
-        && found.Candidate.Shown >= (theirs.Shown > 0 ? 2 : 1) * test.Hits
+    public static bool IsProvenMoreFrequent(TriedFinding found) => found is { Base: { } theirs, Threshold: var test }
+        && found.Candidate.Shown >= (theirs.Shown > 0 ? 2 : 1) * test.MinSightings
         && Statistics.Fisher(found.Candidate, theirs) <= test.Significance * (theirs.Shown > 0 ? SharedShare : 1);
 
     private static bool IsProvenWorse(TriedFinding found) => IsProvenMoreFrequent(found) || (HasMoreDamage(found)
         && Statistics.Separation(found.Candidate.Shown, found.Base!.Value.Shown)
-            <= found.Standard.Significance * SharedShare);
+            <= found.Threshold.Significance * SharedShare);
 
     private static bool HasMoreDamage(TriedFinding found) => found is { ExceedsEveryBaseRun: true, Base: { } theirs }
         && IsFarMoreDamage(ChooseSample(found).Findings, theirs.Findings, found.IsListed);
@@ -75,7 +75,7 @@ internal static class Rule
         var seemsFrequent = found.IsListed
             ? ours.Shown == ours.Runs && theirs.Shown * RateFactor <= theirs.Runs
             : IsFarMoreFrequent(ours, theirs);
-        return (seemsFrequent && Math.Min(1, Statistics.Fisher(ours, theirs)) <= found.Standard.Suspicion)
+        return (seemsFrequent && Math.Min(1, Statistics.Fisher(ours, theirs)) <= found.Threshold.UndecidedLevel)
             || (HasMoreDamage(found) && ours.Shown * 2 >= ours.Runs);
     }
 

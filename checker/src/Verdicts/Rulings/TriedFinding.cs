@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 /// <summary>One finding with each build's trials. Every kind of test hands this to the <see cref="Rule"/>.</summary>
 /// <param name="Base">Null if there is no base, or if the finding is a fixed bug, which no base excuses.</param>
-internal sealed record TriedFinding(Severity Severity, Standard Standard, Tally Candidate, Tally? Base)
+internal sealed record TriedFinding(Severity Severity, EvidenceThreshold Threshold, Tally Candidate, Tally? Base)
 {
     /// <summary>
     /// The sightings for which the trials were made, if <see cref="Candidate"/> leaves them out. They were selected for

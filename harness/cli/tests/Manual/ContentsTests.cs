@@ -40,7 +40,7 @@ internal sealed class ContentsTests
     public void The_manual_prints_the_table_of_exit_codes(string row, Ruling ruling)
     {
         Severity[] severities = [Severity.Grave, Severity.Outage, Severity.WrongAnswer];
-        var cells = Enum.GetValues<Reference>().Select(reference => string.Join(", ", severities
+        var cells = Enum.GetValues<ComparedWith>().Select(reference => string.Join(", ", severities
             .Select(severity => ExitCode.Of(ExitTable.Decide(ruling, severity, reference)))));
 
         Assert.That(Read("docs/verdicts.md"), Does.Contain($"| {row} | {string.Join(" | ", cells)} |\n"));

@@ -32,7 +32,7 @@ internal sealed class ImageSupply(EngineClient engine, Action<string> report, Ti
     /// <exception cref="ClusterException">It is missing and cannot be pulled.</exception>
     public async Task<EngineImage> NodeAsync(string image, CancellationToken cancellationToken)
     {
-        if (await engine.Things.FindImageAsync(image, cancellationToken) is { } present)
+        if (await engine.Resources.FindImageAsync(image, cancellationToken) is { } present)
             return NamedBuilds.PinImage($"{engine.Address}", image, present);
         if (IsLocal(image))
         {
@@ -54,7 +54,7 @@ internal sealed class ImageSupply(EngineClient engine, Action<string> report, Ti
         if (!IsLocal(image))
             return await NodeAsync(image, cancellationToken);
         using var held = await ToolboxLock.TakeAsync(cancellationToken);
-        if (await engine.Things.FindImageAsync(image, cancellationToken) is { } present)
+        if (await engine.Resources.FindImageAsync(image, cancellationToken) is { } present)
             return present;
         var baseImage = await BaseAsync(cancellationToken);
         await using var dockerfile = typeof(ImageSupply).Assembly.GetManifestResourceStream("images/toolbox")!;
@@ -75,7 +75,7 @@ internal sealed class ImageSupply(EngineClient engine, Action<string> report, Ti
             : [LocalBase, DebianBase];
         foreach (var candidate in candidates)
         {
-            if (await engine.Things.FindImageAsync(candidate, cancellationToken) is not null)
+            if (await engine.Resources.FindImageAsync(candidate, cancellationToken) is not null)
                 return candidate;
         }
 
@@ -104,7 +104,7 @@ internal sealed class ImageSupply(EngineClient engine, Action<string> report, Ti
             var start = time.GetTimestamp();
             await using (time.CreateTimer(_ => ReportProgress(activity, start), null, ReportInterval, ReportInterval))
                 await transfer(either.Token);
-            return await engine.Things.FindImageAsync(image, cancellationToken)
+            return await engine.Resources.FindImageAsync(image, cancellationToken)
                 ?? throw new EngineException("the Engine reported no error, but does not have the image");
         }
         catch (EngineException e) when (!engine.Lost.IsCancellationRequested)

@@ -26,8 +26,9 @@ internal sealed class Leftovers(EngineClient engine)
         foreach (var owner in dead.Select(container => RunOwner.Parse(container.Labels![RunLabels.Owner])).Distinct())
             DebuggerFiles.RemoveOf(owner!.Process);
         var kept = saveDisks ? await SaveDisksAsync(dead, notes, cancellationToken) : [];
-        var things = await RemoveAsync(RunLabels.Run, labels => IsDead(labels) && !kept.Contains(labels![RunLabels.Run]), cancellationToken);
-        return new Removal(things, notes);
+        var resources = await RemoveAsync(
+            RunLabels.Run, labels => IsDead(labels) && !kept.Contains(labels![RunLabels.Run]), cancellationToken);
+        return new Removal(resources, notes);
     }
 
     /// <summary>Removes the resources of all runs, including active ones, and returns their number.</summary>
@@ -69,12 +70,16 @@ internal sealed class Leftovers(EngineClient engine)
     {
         var containers = (await engine.Containers.ListAsync(selector, cancellationToken)).Where(container => choose(container.Labels)).ToList();
         await Task.WhenAll(containers.Select(container => engine.Containers.RemoveAsync(container.ID, cancellationToken)));
-        var networks = (await engine.Things.NetworksAsync(selector, cancellationToken)).Where(network => choose(network.Labels)).ToList();
-        var volumes = (await engine.Things.VolumesAsync(selector, cancellationToken)).Where(volume => choose(volume.Labels)).ToList();
+        var networks = (await engine.Resources.NetworksAsync(selector, cancellationToken))
+            .Where(network => choose(network.Labels)).ToList();
+        var volumes = (await engine.Resources.VolumesAsync(selector, cancellationToken))
+            .Where(volume => choose(volume.Labels)).ToList();
         await Task.WhenAll(
             [
-                .. networks.Select(network => RemoveAsync(() => engine.Things.RemoveNetworkAsync(network.ID, cancellationToken))),
-                .. volumes.Select(volume => RemoveAsync(() => engine.Things.RemoveVolumeAsync(volume.Name, cancellationToken))),
+                .. networks.Select(
+                    network => RemoveAsync(() => engine.Resources.RemoveNetworkAsync(network.ID, cancellationToken))),
+                .. volumes.Select(
+                    volume => RemoveAsync(() => engine.Resources.RemoveVolumeAsync(volume.Name, cancellationToken))),
             ]);
         return containers.Count + networks.Count + volumes.Count;
     }

@@ -20,7 +20,7 @@ internal sealed class EngineClient : IDisposable
     {
         (_docker, Address, ApiVersion, _lost, _time, _returnLimit) = (docker, address, version, lost, time, returnLimit);
         Containers = new EngineContainers(docker, time);
-        Things = new EngineThings(docker);
+        Resources = new EngineResources(docker);
         Images = new EngineImages(docker);
     }
 
@@ -39,7 +39,7 @@ internal sealed class EngineClient : IDisposable
     public EngineContainers Containers { get; }
 
     /// <summary>Operations on images, networks and volumes.</summary>
-    public EngineThings Things { get; }
+    public EngineResources Resources { get; }
 
     internal EngineImages Images { get; }
 

@@ -46,7 +46,7 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
     };
 
     public Verdict Verdict => ExitTable.Decide(
-        Ruling, IsGrave ? Severity.Grave : IsWrongAnswer ? Severity.WrongAnswer : Severity.Outage, Reference.Base);
+        Ruling, IsGrave ? Severity.Grave : IsWrongAnswer ? Severity.WrongAnswer : Severity.Outage, ComparedWith.Base);
 
     private string Words => Status switch
     {

@@ -83,7 +83,7 @@ internal sealed record OutcomePolicy
     private bool Fails(RunVerdict verdict, Cause cause, RunOutcome found) => ExitTable.Decide(
         verdict.SeenOnce is null ? Ruling.Alike : Ruling.Once,
         CauseGravity.Of(cause),
-        Reference.None,
+        ComparedWith.None,
         isListed: AcceptsKnown && CauseIdentity.IsCovered(cause),
         isExcused: AcceptsKnown && verdict.SeenOnce is { Accepted: true } && found.NewCauses.Length == 1)
         == Verdict.Invalid;

@@ -282,7 +282,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     private Verdict Decide(TwinDifference difference) => ExitTable.Decide(
         difference.Ruling,
         difference.Severity,
-        AllowsSharedExits ? Reference.Base : Reference.None,
+        AllowsSharedExits ? ComparedWith.Base : ComparedWith.None,
         isExcused: IsExcused(difference) || (AllowsChanges && difference.Wrong is null));
 
     private bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)

@@ -340,7 +340,7 @@ internal sealed class DockerClusterTests
 
         var removed = await new Leftovers(_engine).RemoveDeadRunsAsync(saveDisks: true, default);
 
-        Assert.That(removed.Things, Is.GreaterThanOrEqualTo(2));
+        Assert.That(removed.Resources, Is.GreaterThanOrEqualTo(2));
         Assert.That(await ThingsAsync("elastickv-jepsen.run=dead"), Is.Zero);
         Assert.That(_cluster.Nodes[0].State, Is.EqualTo(NodeState.Running));
     }
@@ -380,6 +380,6 @@ internal sealed class DockerClusterTests
 
     private async Task<int> ThingsAsync(string label) =>
         (await _engine!.Containers.ListAsync(label, default)).Count
-        + (await _engine.Things.NetworksAsync(label, default)).Count
-        + (await _engine.Things.VolumesAsync(label, default)).Count;
+        + (await _engine.Resources.NetworksAsync(label, default)).Count
+        + (await _engine.Resources.VolumesAsync(label, default)).Count;
 }

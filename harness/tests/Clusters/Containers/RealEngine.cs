@@ -19,7 +19,7 @@ internal static class RealEngine
             var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, default);
             foreach (var image in (string[])[DockerClusterOptions.DefaultImage, DockerClusterOptions.DefaultToolbox])
             {
-                if (await engine.Things.FindImageAsync(image, default) is null)
+                if (await engine.Resources.FindImageAsync(image, default) is null)
                     Missing($"the Docker Engine has no image {image}");
             }
 

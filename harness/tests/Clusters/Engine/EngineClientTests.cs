@@ -136,7 +136,7 @@ internal sealed class EngineClientTests
     {
         using var client = await ConnectAsync(_engine);
 
-        Assert.That(await client.Things.FindImageAsync("no/such:image", default), Is.Null);
+        Assert.That(await client.Resources.FindImageAsync("no/such:image", default), Is.Null);
         Assert.That(_engine.Calls.Last(), Is.EqualTo("GET /v1.41/images/no/such:image/json"));
     }
 

@@ -50,5 +50,6 @@ internal sealed record LifeFinding(LifeChange Change, TriedFinding Trials)
     };
 
     private Verdict Decide(bool isExcused) => ExitTable.Decide(
-        Ruling, Trials.Severity, Trials.Base is null ? Reference.None : Reference.Base, Trials.IsListed, isExcused);
+        Ruling, Trials.Severity, Trials.Base is null ? ComparedWith.None : ComparedWith.Base,
+        Trials.IsListed, isExcused);
 }

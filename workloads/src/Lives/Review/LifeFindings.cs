@@ -123,7 +123,7 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         var trials = _records.GetValueOrDefault($"{life}")?.Trials ?? [];
         var effects = trials.Select(one => FindEffect(issue, life, one.Base)).OfType<string>().ToList();
         var kinds = effects.Select(effect => LifeViolations.Split(effect).Kind).ToHashSet(StringComparer.Ordinal);
-        return new(Severity.Outage, Standard.Step, new(effects.Count, trials.Count), Tally.Count(trials, one =>
+        return new(Severity.Outage, EvidenceThreshold.Step, new(effects.Count, trials.Count), Tally.Count(trials, one =>
             kinds.Overlaps(StepCourse.ListHarms(one.Candidate)) || FindEffect(issue, life, one.Candidate) is not null));
     }
 

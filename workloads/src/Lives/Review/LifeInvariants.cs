@@ -76,10 +76,11 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
         var isExpected = isOpenHere || (change.Subject == LifeViolations.Crashes
             && change.Life.ListFaults().Exists(fault => fault.Step is { Verb: "old" } old && old.Has("log")));
         var isRacy = isSilence || (closed is null && (id is not null || memory.IsShared(change)));
-        var found = new TriedFinding(isSilence ? Severity.Outage : change.Severity, Standard.Step, ours, theirs)
+        var found = new TriedFinding(
+            isSilence ? Severity.Outage : change.Severity, EvidenceThreshold.Step, ours, theirs)
         {
             IsListed = theirs is null && closed is null
-                && (isExpected || (id is not null && ours.Shown < Standard.Step.Hits)),
+                && (isExpected || (id is not null && ours.Shown < EvidenceThreshold.Step.MinSightings)),
             IsRacy = isRacy && !(theirs is null && isExpected),
         };
         return new(change with { Returns = closed?.Id }, found)

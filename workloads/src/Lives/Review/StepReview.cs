@@ -80,7 +80,8 @@ internal sealed record StepReview
     {
         var ours = step.Count(trials, one => change.IsIn(one.Candidate));
         var theirs = step.Count(trials, one => change.IsIn(one.Base!));
-        var found = new TriedFinding(change.Severity, Standard.Step, ours, theirs) { IsRacy = change.AddsToHarm };
+        var found =
+            new TriedFinding(change.Severity, EvidenceThreshold.Step, ours, theirs) { IsRacy = change.AddsToHarm };
         return new(change, found) { IsFutile = step.IsMostlyVoid };
     }
 
@@ -106,8 +107,8 @@ internal sealed record StepReview
             Old = $"{new StepCourse(last.Base!)}",
             Now = isStarved ? "the machine was behind" : last.Missed ?? "a listed race ended a node before it",
         };
-        var (count, standard) = (isOwn ? trials.Count : 0, Standard.Step with { Patience = 0 });
-        var found = new TriedFinding(change.Severity, standard, new(count, count), new Tally(0, count));
+        var (count, threshold) = (isOwn ? trials.Count : 0, EvidenceThreshold.Step with { QuietTrials = 0 });
+        var found = new TriedFinding(change.Severity, threshold, new(count, count), new Tally(0, count));
         yield return new(change, found with { IsRacy = !isStarved }) { IsFutile = step.IsMostlyVoid };
     }
 

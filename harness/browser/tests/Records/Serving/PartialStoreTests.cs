@@ -94,7 +94,7 @@ internal sealed class PartialStoreTests : StorePageTests
         await Assertions.Expect(Page.Locator("#campaigns .mark.invalid")).ToBeDisabledAsync();
         Assert.That(await Page.InnerTextAsync("#campaigns"), Does.Contain("Jul 2026"));
         Assert.That(await ReadColorAsync("#campaigns .mark"), Is.EqualTo(await ReadColorAsync(".conclusion .invalid")));
-        await Page.GotoAsync($"{_server!.Address}runs/campaigns/renamed/promises.html");
+        await Page.GotoAsync($"{Address}runs/campaigns/renamed/promises.html");
         Assert.That(await Page.InnerTextAsync("body"), Is.EqualTo("gone kept"));
         Assert.That(await Page.Locator("a").AllInnerTextsAsync(), Is.EqualTo(["kept"]));
 

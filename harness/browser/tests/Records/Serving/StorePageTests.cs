@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Harness.Records.Serving;
-using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 using Microsoft.Playwright;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Serving;
@@ -14,6 +13,8 @@ internal abstract class StorePageTests : IDisposable
     protected TestFolder Folder { get; } = new();
 
     protected IPage Page { get; private set; } = null!;
+
+    protected string Address => $"{_server!.Address}";
 
     [OneTimeSetUp]
     public async Task StartAsync()
@@ -44,8 +45,8 @@ internal abstract class StorePageTests : IDisposable
     {
         _troubles.Clear();
         Page = await _chromium!.OpenAsync(_troubles);
-        await Page.Context.RouteAsync($"{_server!.Address}**", PageRequests.FetchOutsideBrowserAsync);
-        await Page.GotoAsync($"{_server.Address}#{address}");
+        await Page.Context.RouteAsync($"{Address}**", PageRequests.FetchOutsideBrowserAsync);
+        await Page.GotoAsync($"{Address}#{address}");
         await Page.WaitForFunctionAsync("() => globalThis.store");
     }
 }

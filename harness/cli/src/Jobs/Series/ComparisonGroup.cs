@@ -28,7 +28,7 @@ internal sealed class ComparisonGroup(int shares)
     public bool IsWorse => _plans.Exists(plan => plan.IsWorse);
 
     /// <summary>The false-positive rate allowed for one plan's comparison.</summary>
-    public double Significance => Standard.Run.Significance / shares;
+    public double Significance => EvidenceThreshold.Run.Significance / shares;
 
     /// <param name="first">The candidate's run.</param>
     /// <param name="seconds">How long a run of the plan takes.</param>

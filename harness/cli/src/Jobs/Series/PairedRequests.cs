@@ -55,12 +55,13 @@ internal static class PairedRequests
             own.AddRange(now.ShowsBug ? [now.WrongReply] : []);
             earlier.AddRange(old.ShowsBug ? [old.WrongReply] : []);
             var shared = new Tally(earlier.Count(own.Contains), rounds);
-            result = ComparedCause.Of(name, new(Severity.Outage, Standard.Request, new(own.Count, rounds), shared));
+            result =
+                ComparedCause.Of(name, new(Severity.Outage, EvidenceThreshold.Request, new(own.Count, rounds), shared));
 
             // If both builds are wrong and the candidate's replies vary, it may be the same bug: no result.
             if (result.Ruling == Ruling.Worse)
                 return earlier.Count > shared.Shown && own.Distinct().Count() > 1 ? null : result;
-            if (result.Ruling == Ruling.Alike && rounds >= Standard.Request.Hits)
+            if (result.Ruling == Ruling.Alike && rounds >= EvidenceThreshold.Request.MinSightings)
                 break;
         }
 

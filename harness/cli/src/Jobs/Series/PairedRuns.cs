@@ -262,12 +262,12 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     {
         var (cause, first, repeats) = (question.Cause, _candidate[question.FirstRun], _candidate.ToList());
         repeats.RemoveAt(question.FirstRun);
-        var patience = (IsLate(question) ? LateRunsToRecur : RunsToRecur) - 1;
+        var quietTrials = (IsLate(question) ? LateRunsToRecur : RunsToRecur) - 1;
         var severity = _candidate.Any(cause.IsGraveIn) ? Severity.Grave
             : question.Seen.IsWrongAnswer ? Severity.WrongAnswer
             : Severity.Outage;
-        var standard = Standard.Run with { Significance = significance, Patience = patience };
-        return ComparedCause.Of(cause.Name, new(severity, standard, cause.Count(repeats), cause.Count(_base))
+        var threshold = EvidenceThreshold.Run with { Significance = significance, QuietTrials = quietTrials };
+        return ComparedCause.Of(cause.Name, new(severity, threshold, cause.Count(repeats), cause.Count(_base))
         {
             First = cause.Count([first]),
             IsListed = IsListed(question),
@@ -281,7 +281,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     {
         var (ours, theirs) = (cause.Count(_candidate), cause.Count(_base));
         var status = ours.Shown > 0 ? CauseStatus.NotFixed
-            : Rule.Decide(new(Severity.Outage, Standard.Run, theirs, ours)) == Ruling.Worse ? CauseStatus.Fixed
+            : Rule.Decide(new(Severity.Outage, EvidenceThreshold.Run, theirs, ours)) == Ruling.Worse ? CauseStatus.Fixed
             : CauseStatus.Undecided;
         return new(cause.Name, status, ours, theirs);
     }

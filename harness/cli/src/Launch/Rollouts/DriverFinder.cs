@@ -56,11 +56,11 @@ internal static class DriverFinder
     {
         foreach (var name in (string[])[DockerClusterOptions.DefaultImage, DockerClusterOptions.DefaultToolbox])
         {
-            if (await engine.Things.FindImageAsync(name, cancellationToken) is null)
+            if (await engine.Resources.FindImageAsync(name, cancellationToken) is null)
                 return $"it has no image {name}: make images builds it";
         }
 
-        var node = await engine.Things.FindImageAsync(DockerClusterOptions.DefaultImage, cancellationToken);
+        var node = await engine.Resources.FindImageAsync(DockerClusterOptions.DefaultImage, cancellationToken);
         return node?.Labels.GetValueOrDefault(DockerClusterOptions.BuildLabel) == NodeBinary.Digest()
             ? null
             : $"its image {DockerClusterOptions.DefaultImage} is from another build: make images rebuilds it";

@@ -1,7 +1,7 @@
-using System.IO.Compression;
 using System.Buffers.Binary;
 using System.Formats.Tar;
 using System.Globalization;
+using System.IO.Compression;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Upstream;

@@ -17,7 +17,7 @@ internal static class CauseSorting
 
         // Each shard has spent its share of the significance level, so the sum of their trials proves nothing more.
         var sum = new TriedFinding(
-            severity, Standard.Run with { Significance = 0 }, Sum(one => one.Candidate), Sum(one => one.Base))
+            severity, EvidenceThreshold.Run with { Significance = 0 }, Sum(one => one.Candidate), Sum(one => one.Base))
         {
             First = new(sightings.Count, sightings.Count),
         };

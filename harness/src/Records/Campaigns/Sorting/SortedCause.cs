@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 internal sealed record SortedCause(Ruling Ruling, Severity Severity, string LastGood, ImmutableArray<Retrial> Trials)
 {
     /// <summary>The best verdict that the campaign can have with this cause.</summary>
-    public Verdict Verdict => ExitTable.Decide(Ruling, Severity, Reference.LastGood);
+    public Verdict Verdict => ExitTable.Decide(Ruling, Severity, ComparedWith.LastGood);
 
     public CauseClass Class => (Verdict, Ruling) switch
     {

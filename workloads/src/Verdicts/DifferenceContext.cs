@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Workloads.Verdicts;
 
 /// <summary>What the direction of a difference depends on, besides how each build ends. A request has none.</summary>
-internal readonly record struct Circumstances
+internal readonly record struct DifferenceContext
 {
     /// <summary>Whether the step starts a node, so that an exit is a refusal.</summary>
     public bool IsStart { get; init; }

@@ -5,11 +5,11 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
 /// <summary>The image, network and volume operations of the Docker API.</summary>
-internal sealed class EngineThings
+internal sealed class EngineResources
 {
     private readonly DockerClient _docker;
 
-    internal EngineThings(DockerClient docker) => _docker = docker;
+    internal EngineResources(DockerClient docker) => _docker = docker;
 
     /// <summary>The image of that name; null if the Engine has none. Nothing is pulled.</summary>
     public async Task<EngineImage?> FindImageAsync(string name, CancellationToken cancellationToken)
