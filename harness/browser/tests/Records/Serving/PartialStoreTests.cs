@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Archives;
-using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests.Plans;
 using Elastickv.Jepsen.Harness.Tests.Records.Archives;
