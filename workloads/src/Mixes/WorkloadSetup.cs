@@ -19,7 +19,7 @@ internal sealed class WorkloadSetup(SetupContext context, Func<INode, IRedisClie
             return new SetupResult(SetupStatus.Avoided, $"it needs {required}, which the plan avoids");
         ImmutableArray<string> avoided =
             [.. workload.Witnesses.SelectMany(witness => witness.Commands).Distinct().Where(context.AvoidedCommands.Contains)];
-        foreach (var command in avoided)
+        foreach (var command in context.AvoidedCommands)
             workload.Omit(command);
         var result = workload switch
         {

@@ -31,6 +31,9 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
     /// </summary>
     public bool AllowsOptions { get; init; } = true;
 
+    /// <summary>Whether a TTL may end during the run. Private keys need none: they are not read again.</summary>
+    public bool Expires { get; init; }
+
     /// <summary>If positive, the number of elements of a command that takes several.</summary>
     public int Size { get; init; }
 
@@ -62,11 +65,9 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
 
     public string Bound(string infinite) => random.Next(3) == 0 ? infinite : Pick("", "(") + random.Pick(Scores);
 
-    /// <summary>
-    /// Picks a TTL in the given unit. On private keys it is always long, since they are not read again later.
-    /// </summary>
+    /// <summary>Picks a TTL in the given unit.</summary>
     public string Ttl(int unitMilliseconds) =>
-        Format((IsPrivate || random.NextBoolean() ? 1_000_000 : 1000 + random.Next(1000)) / unitMilliseconds);
+        Format((!Expires || random.NextBoolean() ? 1_000_000 : 1000 + random.Next(1000)) / unitMilliseconds);
 
     public string NewId() => $"{Format(Clock)}-{Integer(1, 3)}";
 

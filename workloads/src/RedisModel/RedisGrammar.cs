@@ -12,6 +12,9 @@ internal static class RedisGrammar
 {
     public const string Text = "string", List = "list", Hash = "hash", Set = "set", Sorted = "zset", Stream = "stream";
 
+    /// <summary>The name by which a known issue keeps the keys of this workload from expiring.</summary>
+    public const string ShortTtl = "short TTL";
+
     private const int Second = 1000;
 
     public static ImmutableArray<string> Types { get; } = [Text, List, Hash, Set, Sorted, Stream];

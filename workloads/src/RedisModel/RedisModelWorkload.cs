@@ -170,7 +170,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     private Invocation OnSharedKeys(OperationSlot slot, string function, int commands)
     {
         var group = function == FunctionName.Read ? _generations.NextToRead() : _generations.Next();
-        var program = new RedisProgram(tools, slot, function, group);
+        var program = new RedisProgram(tools, slot, function, group) { Omitted = _omitted };
         for (var i = 0; i < commands; i++)
         {
             var key = tools.Random.Pick(program.Keys);

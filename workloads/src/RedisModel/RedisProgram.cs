@@ -56,6 +56,7 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
             new ArgumentSource(tools.Random, Keys.Remove(key).Insert(0, key), () => tools.Value(slot, _canaries++))
             {
                 IsPrivate = IsPrivate,
+                Expires = !IsPrivate && !Omitted.Contains(RedisGrammar.ShortTtl),
                 AllowsOptions = function != RedisHistory.Script,
                 Size = size,
                 Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),

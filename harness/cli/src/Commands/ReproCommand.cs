@@ -14,7 +14,9 @@ using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -38,7 +40,7 @@ internal sealed class ReproCommand
 
     private readonly Option<bool> _fixed = new("--fixed")
     {
-        Description = "Runs the regression tests: the bugs that are marked as fixed, and the files of --reproductions.",
+        Description = "Runs the regression tests: the request files and lives of fixed bugs, and --reproductions.",
     };
 
     private readonly Option<bool> _dryRun = new("--dry-run")
@@ -129,7 +131,7 @@ internal sealed class ReproCommand
         {
             // A green job would otherwise hide that it has tested nothing.
             output.WriteLine((Annotations.IsGitHubActions ? "::warning::" : "Warning: ")
-                + "Nothing was tested: no bug is marked as fixed, and the project has no reproductions. "
+                + "Nothing was tested: no fixed bug has a request file, and the project has no reproductions. "
                 + "See known-issue --fixed and --reproductions.");
             return ExitCode.Valid;
         }
@@ -160,8 +162,14 @@ internal sealed class ReproCommand
         {
             if (parsed.GetValue(_ids) is [_, ..])
                 throw new BadInputException("--fixed takes no id: to mark a bug as fixed, run known-issue --fixed ID.");
-            var files = new ReproFiles(known);
-            return [.. HarmOrder.Sort(known.Fixed).OrderBy(files.Estimate)];
+            var isQuick = HarmOrder.Sort(known.Fixed).ToLookup(issue => issue.ReproducedBy is { } name
+                ? RequestFile.IsPath(name)
+                : issue.HasShortestLives);
+            var slow = string.Join(", ", isQuick[false].Select(issue => issue.Id));
+            var note = $"Not tested, for lack of a request file: {slow}. The gate and the nightly run their scenarios.";
+            foreach (var line in slow is "" ? [] : TextLayout.Fit(note))
+                parsed.InvocationConfiguration.Output.WriteLine(PrintableText.Of(line));
+            return [.. isQuick[true]];
         }
 
         if (parsed.GetValue(_ids) is not { Length: > 0 } ids)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -45,7 +46,7 @@ internal sealed record FixedBug(string Id, string Reason)
     internal ReportItem DescribeProblem() => ReportItem.Problem(Verdict!.Value, $"{Title}: {Reason}") with
     {
         Steps = Details,
-        Notes = [.. Source.Select(place => $"look at: {place}")],
+        Notes = [.. Source.Select(place => $"look at: {GoCheckout.Locate(place)}")],
         Command = Replay,
         Next = Verdict == Checker.Verdicts.Verdict.Invalid
             ? new("Fix the code: a bug that is recorded as fixed is back. To see it again:", Replay)

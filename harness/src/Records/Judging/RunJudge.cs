@@ -102,7 +102,9 @@ internal static class RunJudge
             Causes = [.. verdict.Causes.Select(cause => StaleReadProof.AddTo(cause, run.History))],
         };
         return UnfixedCauses.LabelRegressions(verdict, run.FixedIssues, () =>
-            Evaluate(run with { KnownIssues = run.ListedIssues }, workload, record, parts, cancellationToken));
+            run.FixedIssues.All(issue => issue.Explanations.IsEmpty)
+                ? verdict with { Causes = KnownCauses.Name(verdict.Causes, run.ListedIssues, run.Timeline) }
+                : Evaluate(run with { KnownIssues = run.ListedIssues }, workload, record, parts, cancellationToken));
 
         // A full store puts a result of its own before those of the checkers.
         CheckResult CheckAgain(int place, RunRecord corrected)

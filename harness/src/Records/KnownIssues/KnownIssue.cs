@@ -143,10 +143,10 @@ internal sealed record KnownIssue(string Id, string Link)
     internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null && Lacks.IsEmpty && !AcceptsNothing;
 
     /// <summary>
-    /// Whether the entry has no matching criteria, and only lists exclusions, broken guarantees or a reproduction.
+    /// Whether the entry has no matching criteria, and only has a fix, exclusions, guarantees or a reproduction.
     /// </summary>
     private bool AcceptsNothing => Signature.IsEmpty && Mechanism is null && Message is null
-        && (Avoid is not null || !Breaks.IsEmpty || Reproduction is not null || !Lives.IsEmpty);
+        && (IsFixed || Avoid is not null || !Breaks.IsEmpty || Reproduction is not null || !Lives.IsEmpty);
 
     public override string ToString() => $"{Id} {Link}";
 

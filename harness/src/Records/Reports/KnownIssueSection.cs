@@ -54,7 +54,7 @@ internal static class KnownIssueSection
         .Select(issue => issue.Source)
         .Concat(cause.Unfixed.Select(bug => bug.Source))
         .Where(places => !places.IsEmpty)
-        .Select(places => string.Join(", ", places));
+        .Select(places => string.Join(", ", places.Select(GoCheckout.Locate)));
 
     /// <summary>
     /// Checks whether the run has unaccepted failure causes and all are attributed to listed bugs. Hints about similar

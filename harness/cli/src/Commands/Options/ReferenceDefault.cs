@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -25,7 +26,7 @@ internal static class ReferenceDefault
         var command = parsed.CommandResult;
         if (parsed.Action == command.Command.Action && Commands.Contains(command.Command.Name)
             && !command.Children.OfType<OptionResult>().Any(one => !one.Implicit && Exempting.Contains(one.Option.Name))
-            && FindModule(folder) is { } module)
+            && GoCheckout.FindModule(folder) is { } module)
         {
             throw new BadInputException($"no build is named, and {module} is a Go module: add --node-binary or "
                 + "--image, or run init. To test the reference node, use a folder outside the module.");
@@ -40,19 +41,5 @@ internal static class ReferenceDefault
             throw new BadInputException(
                 "--bisect needs each commit's build: add --node-binary or --image. Older commits lack jepsen.json.");
         }
-    }
-
-    /// <summary>Finds the enclosing Go module, stopping at the nearest git root.</summary>
-    private static string? FindModule(string start)
-    {
-        for (var folder = new DirectoryInfo(start); folder is not null; folder = folder.Parent)
-        {
-            if (File.Exists(Path.Combine(folder.FullName, "go.mod")))
-                return folder.FullName;
-            if (Path.Exists(Path.Combine(folder.FullName, ".git")))
-                break;
-        }
-
-        return null;
     }
 }

@@ -60,7 +60,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             from issue in _bugs
             let file = _files.FindRequests(issue)
             where file is not null && !results.ContainsKey(issue.Id)
-            orderby file.Rounds
+            orderby issue.IsFixed, file.Rounds
             select (Issue: issue, File: file)).ToList();
         context.Details.WriteLine($"sending the request files of fixed bugs ({sent.Count})");
         var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
@@ -103,6 +103,8 @@ internal sealed class FixedBugsStage : ICampaignStage
                     Pool = node.Driver == RunSubject.DockerDriver ? (this, Clusters) : null,
                 },
                 stop);
+            if (issue.IsFixed && findLimit() <= TimeSpan.Zero)
+                return new(Verdict.Unknown, "the time for fixed bugs ran out; repro --fixed has no such limit");
             await using var cluster = new RequestCluster(node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
             var trial = new RequestTrial(file, cluster)
             {
@@ -126,7 +128,7 @@ internal sealed class FixedBugsStage : ICampaignStage
 
     private FixedBug Describe(KnownIssue issue, ReproResult result) => new(issue.Id, result.Reason)
     {
-        Verdict = result.Verdict,
+        Verdict = result.IsUntested(issue) ? null : result.Verdict,
         Source = issue.Source,
         Details = [.. result.Details],
         Replay = ShellWords.Join([Executable.Name, "repro", issue.Id, .. _subject.GetReplayArguments(upgrades: false)]),

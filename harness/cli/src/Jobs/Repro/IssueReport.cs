@@ -25,13 +25,15 @@ internal static class IssueReport
                 ("Expected", Markdown.Text(DescribeExpected(issue))),
                 ("Effect", Inline(issue.Effect)),
                 ("Shortest lives", string.Join("; ", issue.Lives.SelectMany(rule => rule.Shortest).Select(Markdown.Code))),
-                ("Seen in", isShipped ? "commit d9a031d, to which line numbers refer" : null),
-                ("Look at", string.Join(", ", issue.Source.Select(Markdown.Code))),
+                ("Seen in", isShipped && !issue.IsFixed ? "commit 1b8cafce2" : null),
+                ("Fixed in", Markdown.Text(issue.FixedIn)),
+                ("Look at", string.Join(", ", issue.Source.Select(GoCheckout.Locate).Select(Markdown.Code))),
                 ("Root", Markdown.Text(issue.Root)),
                 ("With the same root", issue.Root is null ? null : Markdown.Text(string.Join(", ", relatives))),
                 ("Signature", string.Join(", ", issue.Signature.Select(Markdown.Code))),
-                ("To record its fix",
-                    Markdown.Code($"elastickv-jepsen known-issue --fixed {ShellWords.Quote(issue.Id)}")),
+                ("To record its fix", issue.IsFixed
+                    ? null
+                    : Markdown.Code($"elastickv-jepsen known-issue --fixed {ShellWords.Quote(issue.Id)}")),
                 ("Link", isShipped ? null : Markdown.Text(issue.Link))),
             "## Steps to reproduce",
             .. DescribeSteps(issue, files),
@@ -88,7 +90,7 @@ internal static class IssueReport
 
         if (issue.Reproduction?.Seen is { } seen)
             yield return $"Seen on the real node: {Markdown.Text(seen)}.";
-        else
+        else if (!issue.IsFixed)
             yield return "This reproduction has not yet shown the bug on the real node.";
     }
 

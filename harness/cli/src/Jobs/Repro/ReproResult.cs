@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
@@ -24,4 +25,10 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
         Verdict.Valid => "gone",
         _ => "not provoked",
     };
+
+    /// <summary>
+    /// Checks whether the result only counts as not tested. A fix that a list records reaches every build and machine,
+    /// and its reproduction cannot run on all of them.
+    /// </summary>
+    public bool IsUntested(KnownIssue issue) => Verdict == Verdict.Unknown && issue.IsFixed;
 }

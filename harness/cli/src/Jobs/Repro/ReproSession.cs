@@ -69,8 +69,9 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         var names = failed.Where(row => row.Result.Verdict == Verdict.Invalid)
             .Select(row => Name(row.Issue, row.Result));
         End((names.Any() ? $"FAIL: {string.Join(", ", names)}; " : "") + string.Join(", ", counts));
-        return rows.Where(row => row.Issue.CanBeReproduced).Max(row => (Verdict?)row.Result.Verdict)
-            ?? Verdict.Unknown;
+        return rows.Where(row => row.Issue.CanBeReproduced)
+            .Where(row => stop.IsCancellationRequested || !row.Result.IsUntested(row.Issue))
+            .Max(row => (Verdict?)row.Result.Verdict) ?? Verdict.Unknown;
     }
 
     public static IEnumerable<string> Indent(ReproResult result) => result.Details.Select(line => $"  {line}");
@@ -112,7 +113,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     {
         Print([.. Indent(result), ""]);
         if (result.ShowsBug)
-            Print(issue.Source.Select(place => $"Look at: {place}"));
+            Print(issue.Source.Select(place => $"Look at: {GoCheckout.Locate(place)}"));
         End($"{NameStatus(issue, result).ToUpperInvariant()}: {Name(issue, result)}: {result.Reason}");
         return result.Verdict;
     }
@@ -121,6 +122,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
 
     private static string NameStatus(KnownIssue issue, ReproResult result) => result.Verdict switch
     {
+        _ when result.IsUntested(issue) => "not tested",
         _ when !PlainReproductions.Includes(issue) => result.Status,
         Verdict.Valid => "pass",
         Verdict.Invalid => "fail",
@@ -133,7 +135,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     private IEnumerable<string> ListProof(KnownIssue issue, ReproResult result) =>
     [
         .. Indent(result),
-        .. result.ShowsBug ? issue.Source.Select(place => $"  Look at: {place}") : [],
+        .. result.ShowsBug ? issue.Source.Select(place => $"  Look at: {GoCheckout.Locate(place)}") : [],
         $"  replay: {ShellWords.Join([Executable.Name, "repro", issue.Id, .. BuildOptions])}",
     ];
 
