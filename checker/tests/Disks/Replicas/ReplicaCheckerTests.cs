@@ -137,6 +137,21 @@ internal sealed class ReplicaCheckerTests
             .WithStore(Sealer.Clear("a", Sketch.Version(2), [value]), Sketch.Applied(index));
     }
 
+    [TestCase(2UL, ExpectedResult = 0)]
+    [TestCase(4UL, ExpectedResult = 1)]
+    public int A_registry_row_may_differ_only_if_a_key_entry_follows_the_last_write(ulong applied)
+    {
+        var registry = _cluster["n3"].Snapshots[ForgedCluster.LastSnapshot].First(row => row.Key is [0x21, 0x65, ..]);
+        var run = Sketch.Run(CreateNode("n1", registry), CreateNode("n2"));
+
+        return new ReplicaChecker().Check(run, CancellationToken.None).Violations
+            .Count(one => one.Kind == "replica-differs");
+
+        ForgedNode CreateNode(string name, params ForgedRow[] rows) => Sketch
+            .Node(name, Sketch.Put(2, "a", [1]), Sketch.Entry(3, ForgedCluster.Registration(1, 7, 0)))
+            .WithStore([Sealer.Clear("a", Sketch.Version(2), [1]), Sketch.Applied(applied), .. rows]);
+    }
+
     private static DiskImage StoreOf(string node, ForgedRow row) => StoreOf(node, [row], index: 5);
 
     private static DiskImage StoreOf(string node, ForgedRow[] rows, ulong index)
