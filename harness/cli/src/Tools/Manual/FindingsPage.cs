@@ -8,19 +8,26 @@ internal static class FindingsPage
 {
     private const string Marker = "<!-- The rest is generated from the shipped list by `make docs`. Do not edit. -->";
 
-    private static readonly string[] ConfirmedByPatch =
-    [
-        "U-01", "U-02", "U-03", "U-04", "U-05", "U-08", "U-12", "U-15", "U-20", "U-36", "U-38", "U-48", "U-70", "U-71",
-        "U-81", "U-93", "U-97",
-    ];
+    private static readonly string[] ConfirmedByPatch = ["U-05", "U-20", "U-36", "U-38", "U-81", "U-97"];
 
     /// <summary>Returns the page with its generated part renewed.</summary>
     public static string Update(string page)
     {
-        var sections = HarmOrder.GroupByRoot(KnownIssueFile.ShippedIssues)
-            .GroupBy(same => same.First().MainHarm, FormatSection);
+        var sections = HarmOrder.GroupByRoot(KnownIssueFile.ReadShipped())
+            .GroupBy(same => same.First().MainHarm, FormatSection)
+            .Append(FormatFixed(KnownIssueFile.ShippedIssues.Where(issue => issue.IsFixed)));
         return $"{page.Split(Marker)[0]}{Marker}\n\n{string.Join("\n\n", sections)}\n";
     }
+
+    private static string FormatFixed(IEnumerable<KnownIssue> issues) => $"""
+        ## Fixed
+
+        | id | fixed in | bug |
+        |---|---|---|
+        {string.Join('\n', issues.Select(issue => $"| {FormatId(issue)} | {issue.FixedIn} | {issue.Summary} |"))}
+        """;
+
+    private static string FormatId(KnownIssue issue) => $"{issue.Id} <a id=\"{issue.Link.Split('#')[^1]}\"></a>";
 
     private static string FormatSection(Harm harm, IEnumerable<IEnumerable<KnownIssue>> roots) => $"""
         ## Harm: {HarmOrder.Describe(harm)}
@@ -38,12 +45,12 @@ internal static class FindingsPage
         var root = place == 0 ? $"Root: {issue.Root}" : "Same root";
         string?[] cells =
         [
-            $"{issue.Id} <a id=\"{issue.Link.Split('#')[^1]}\"></a>",
+            FormatId(issue),
             harms == HarmOrder.Describe(harm) ? "" : harms,
             issue.Needs == IssueNeeds.Requests ? "" : HarmOrder.Describe(issue.Needs),
             issue.Trigger,
             issue.Root is null ? issue.Effect : $"{issue.Effect} {root}.",
-            string.Join(", ", issue.Source.Select(place => $"`{place.Split(' ')[0]}`"))
+            string.Join(", ", issue.Source.Select(place => $"`{place}`"))
                 + (ConfirmedByPatch.Contains(issue.Id, StringComparer.Ordinal) ? " (confirmed)" : ""),
             issue switch
             {
