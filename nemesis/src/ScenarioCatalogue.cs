@@ -100,8 +100,8 @@ internal static class ScenarioCatalogue
     ];
 
     /// <summary>The scenarios that a campaign runs by default.</summary>
-    public static ImmutableArray<Scenario> Usual { get; } =
-        All.RemoveAll(scenario => scenario is Soak or LargeStore or StalledDisk or StalledGroup or KeyServiceStates);
+    public static ImmutableArray<Scenario> Usual { get; } = All.RemoveAll(scenario =>
+        scenario is Soak or LargeStore or StalledDisk or StalledGroup or KeyServiceStates or RestoreFromSnapshot);
 
     /// <summary>
     /// Returns the named scenario with a custom duration, or null if its duration is not configurable.

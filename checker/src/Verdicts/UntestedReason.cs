@@ -19,4 +19,7 @@ public enum UntestedReason
 
     /// <summary>The check found violations, but a known issue makes it unreliable for this kind of plan.</summary>
     Quarantined,
+
+    /// <summary>The campaign does not set out to test it. This never affects a verdict.</summary>
+    LeftOut,
 }

@@ -36,6 +36,9 @@ internal sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 
     public bool TakesKekUri { get; init; }
 
+    /// <summary>The flags whose name or help concerns encryption.</summary>
+    public ImmutableSortedSet<string> EncryptionFlags { get; init; } = [];
+
     /// <summary>The snapshot offload program; null if it is not installed.</summary>
     public SnapshotTool? SnapshotTool { get; init; }
 

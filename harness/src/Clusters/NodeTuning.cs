@@ -16,7 +16,8 @@ internal sealed record NodeTuning
     private const int HeartbeatsPerElection = 6;
 
     /// <summary>
-    /// The assumed snapshot interval and log retention, in entries. No known build has a larger default.
+    /// The snapshot interval unless one is given, and the assumed log retention, in entries. The interval is always
+    /// set, because a short run would take no snapshot with elastickv's own.
     /// </summary>
     private const ulong DefaultEntries = 10_000;
 
@@ -42,6 +43,9 @@ internal sealed record NodeTuning
 
     /// <summary>Whether the processes of a scripted test reach each other through proxies.</summary>
     internal bool NeedsLinks { get; init; }
+
+    /// <summary>Whether the nodes must accept <c>SplitRange</c> from the suite.</summary>
+    internal bool AllowsSplits { get; init; }
 
     /// <summary>The nodes' <c>--kekUri</c>; null for a KEK file.</summary>
     public string? KekUri { get; init; }
@@ -88,7 +92,7 @@ internal sealed record NodeTuning
     internal ImmutableDictionary<string, string> ListVariables()
     {
         var variables = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        Add(Variables.SnapshotCount, SnapshotCount);
+        Add(Variables.SnapshotCount, SnapshotCount ?? (double)DefaultEntries);
         Add(Variables.CatchUpEntries, CatchUpEntries);
         Add(Variables.ElectionTimeout, ElectionTimeout?.TotalMilliseconds);
         Add(Variables.Heartbeat, ElectionTimeout?.TotalMilliseconds / HeartbeatsPerElection);

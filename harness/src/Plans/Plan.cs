@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
@@ -33,4 +34,6 @@ internal sealed record Plan
     public required ImmutableArray<Step> Steps { get; init; }
 
     internal PlanPolicy Policy => PlanPolicy.Of(this);
+
+    internal bool Injects(Func<Fault, bool> matches) => Steps.OfType<FaultBeginStep>().Any(step => matches(step.Fault));
 }

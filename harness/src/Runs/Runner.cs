@@ -32,7 +32,6 @@ internal sealed class Runner
     /// The delay before stopping the nodes, which lets background work such as writer registration finish.
     /// </summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(5);
 
     /// <summary>The most time for everything around the plan: the start, healing, final reads and captures.</summary>
     private static readonly TimeSpan MaxOverhead = TimeSpan.FromMinutes(15);
@@ -303,7 +302,7 @@ internal sealed class Runner
     /// Stops a node. If any node hangs, first dumps this node's goroutines, since the hung node may be waiting for it.
     /// </summary>
     private Task StopAsync(INode node, CancellationToken abandon) =>
-        _hangs ? node.DumpAndKillAsync(abandon) : node.StopAsync(StopGrace, abandon);
+        _hangs ? node.DumpAndKillAsync(abandon) : node.StopAsync(GracefulStop.Grace, abandon);
 
     /// <summary>Throws if a node rejected its flags, so that the run gets no verdict against the node.</summary>
     private void RequireAcceptedFlags()

@@ -17,7 +17,6 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record ColdRestore : Fault
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
 
     internal override FaultDescription Description => new()
@@ -43,7 +42,8 @@ internal sealed record ColdRestore : Fault
         var nodes = Nodes.Select(scene.Node).ToList();
         var label = string.Create(CultureInfo.InvariantCulture, $"{Name}-{scene.Time.GetTimestamp()}");
         await Task.WhenAll(nodes.Select(node => SettledSidecars.WaitForFirstAsync(scene, node, cancellationToken)));
-        await Task.WhenAll(nodes.Select(node => scene.Keeper.TakeDownAsync(node, Grace, cancellationToken)));
+        await Task.WhenAll(
+            nodes.Select(node => scene.Keeper.TakeDownAsync(node, GracefulStop.Grace, cancellationToken)));
         foreach (var node in nodes)
         {
             var copy = await node.CaptureAsync(label, cancellationToken);

@@ -16,8 +16,6 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record Corrupt : SpoiltDiskFault
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
-
     /// <summary>The minimum time that the corrupted node serves clients as leader before it is replaced.</summary>
     private static readonly TimeSpan ServeTime = TimeSpan.FromSeconds(1.5);
 
@@ -87,7 +85,7 @@ internal sealed record Corrupt : SpoiltDiskFault
         scene.Clients.Hold(everybody);
         try
         {
-            await scene.Keeper.TakeDownAsync(victim, Grace, cancellationToken);
+            await scene.Keeper.TakeDownAsync(victim, GracefulStop.Grace, cancellationToken);
             var image = await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken);
             var (spoilt, places) = DiskDamage.Apply(image, ByWay[Way], Damage);
             if (places > 0)

@@ -12,6 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record DiskFull : DiskFault
 {
+    /// <summary>Too short for a graceful stop, because the node may be stuck on its disk.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
     internal override FaultDescription Description => new()

@@ -17,7 +17,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 internal sealed record NewKek : NodeFault
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long a node may take to apply what its leader has acknowledged.</summary>
@@ -68,7 +68,7 @@ internal sealed record NewKek : NodeFault
             return null;
         }
 
-        await scene.Keeper.TakeDownAsync(victim, Grace, cancellationToken);
+        await scene.Keeper.TakeDownAsync(victim, GracefulStop.Grace, cancellationToken);
         await scene.Keeper.TryStartAsync(
             victim,
             StartReason.WrongKek,
@@ -85,7 +85,7 @@ internal sealed record NewKek : NodeFault
     /// </summary>
     private async Task RecordOldKeysAsync(FaultScene scene, INode node, ulong? committed, CancellationToken cancellationToken)
     {
-        var position = await scene.Control.FindPositionAsync(node, Grace, cancellationToken);
+        var position = await scene.Control.FindPositionAsync(node, CallTimeout, cancellationToken);
         if (await SidecarKeys.ReadAsync(node, cancellationToken) is { } sidecar
             && sidecar.OpenedBy(scene.Cluster.Kek) is { IsEmpty: false } old)
         {
@@ -95,8 +95,8 @@ internal sealed record NewKek : NodeFault
     }
 
     private static async Task<ulong?> CommittedAsync(FaultScene scene, CancellationToken cancellationToken) =>
-        await scene.Control.FindLeaderAsync(Grace, cancellationToken) is { } leader
-            ? (await scene.Control.FindPositionAsync(leader, Grace, cancellationToken))?.Committed
+        await scene.Control.FindLeaderAsync(CallTimeout, cancellationToken) is { } leader
+            ? (await scene.Control.FindPositionAsync(leader, CallTimeout, cancellationToken))?.Committed
             : null;
 
     private static async Task<bool> IsRewrappedAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Nemesis.Nodes;
 using Elastickv.Jepsen.Nemesis.Witnesses;
@@ -8,8 +9,6 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Stops a node with SIGTERM and restarts it. Without a signal handler, this equals a kill.</summary>
 internal sealed record Restart : NodeFault
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
-
     internal override FaultDescription Description => new()
     {
         Name = "restart",
@@ -24,7 +23,7 @@ internal sealed record Restart : NodeFault
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
-        await scene.Node(node).StopAsync(Grace, cancellationToken);
+        await scene.Node(node).StopAsync(GracefulStop.Grace, cancellationToken);
         return null;
     }
 }

@@ -30,7 +30,7 @@ internal sealed record SnapshotRestore : Fault
         Summary =
             $"Publishes a snapshot with {SnapshotTool.Name}, and replaces every node's data by a restore of it. "
             + "No value may be lost or readable, and no nonce reused.",
-        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts,
+        Traits = FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts | FaultTraits.Nightly,
         After = RolloutAction.RotateRaft,
         Proof = new("restore-resets-epoch"),
     };
@@ -64,7 +64,8 @@ internal sealed record SnapshotRestore : Fault
         {
             if (await ForceSnapshotAsync(scene, cancellationToken) is not var (leader, index))
                 return "the leader took no snapshot";
-            await Task.WhenAll(nodes.Select(node => scene.Keeper.TakeDownAsync(node, CallTimeout, cancellationToken)));
+            await Task.WhenAll(
+                nodes.Select(node => scene.Keeper.TakeDownAsync(node, GracefulStop.Grace, cancellationToken)));
             var label = string.Create(CultureInfo.InvariantCulture, $"{CaptureLabel.Source}{index}");
             var sources = await Task.WhenAll(nodes.Select(node => node.CaptureAsync(label, cancellationToken)));
             using var offload = new SnapshotOffload(tool, sources.First(disk => disk.Node == leader), scene.Time);

@@ -21,7 +21,7 @@ internal sealed record SplitRange : NodeFault
         Group = FaultGroup.Process,
         Summary = "Splits a range of keys under load; both halves stay in their group. No value may be lost or become "
             + "stale.",
-        Traits = FaultTraits.InEveryPlan,
+        Traits = FaultTraits.SwarmOnly | FaultTraits.Nightly,
         Proof = FaultProof.None,
     };
 
@@ -30,8 +30,6 @@ internal sealed record SplitRange : NodeFault
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.RangeSplit, "no split was acknowledged")];
-
-    public override bool IsUsualWith(PlanSettings settings) => settings.GroupCount > 1;
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => null;
 

@@ -5,7 +5,6 @@ namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 internal static class ChangedStart
 {
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -14,7 +13,7 @@ internal static class ChangedStart
     /// </summary>
     public static async Task<string?> RestartAsync(FaultScene scene, INode node, StartChange change, CancellationToken cancellationToken)
     {
-        await scene.Keeper.TakeDownAsync(node, Grace, cancellationToken);
+        await scene.Keeper.TakeDownAsync(node, GracefulStop.Grace, cancellationToken);
         await node.ChangeStartAsync(change, cancellationToken);
         return await scene.Keeper.BringBackAsync(node, StartLimit, cancellationToken)
             ? null

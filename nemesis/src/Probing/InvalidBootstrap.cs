@@ -47,9 +47,11 @@ internal sealed record InvalidBootstrap : ProbeFault
         {
             var added =
                 await prober.SendAsync(node => scene.Control.AddMemberAsync(node, twin, prober.Timeout, stop), leader);
+            if (prober.IsRuledOut(Probes.CollidingMembers, twin, added))
+                return;
             if (added.Result != ProbeResult.Accepted)
             {
-                // A build may refuse any newcomer that does not answer. Only the collision as its reason is evidence.
+                // Only the collision as the reason is evidence.
                 prober.Record(leader, Probes.CollidingMembers, added with { Result = ProbeResult.Refused });
                 return;
             }

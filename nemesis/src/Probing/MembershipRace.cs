@@ -32,8 +32,8 @@ internal sealed record MembershipRace : ProbeFault
         base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
 
     /// <summary>
-    /// Races membership changes in every Raft group. Clients are paused because each change compacts elastickv's log.
-    /// Under load, followers would then need snapshots, which can stall them (U-25).
+    /// Races membership changes in every Raft group. Clients are paused because a change may compact the log, which
+    /// is the evidence for the replies.
     /// </summary>
     protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(() =>
         Task.WhenAll(Enumerable.Range(1, prober.Scene.Cluster.Groups).Select(prober.ForGroup).Select(RaceAsync)));
@@ -47,6 +47,10 @@ internal sealed record MembershipRace : ProbeFault
         var founders = Describe(await ListAsync(prober, leader));
         try
         {
+            var trial = await prober.SendAsync(node => SendAsync(prober, node, Learners[0], isRemoval: false), leader);
+            if (prober.IsRuledOut(OperatorProbes.MemberChange, Learners[0], trial))
+                return;
+            await RemoveRestAsync(prober);
             var changes = await ChangeAsync(prober, leader, isRemoval: false);
             await RecordMembersAsync(prober, RacedCalls.ExpectMembers(founders, changes));
             changes.AddRange(await ChangeAsync(prober, leader, isRemoval: true));

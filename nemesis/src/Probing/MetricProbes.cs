@@ -16,18 +16,27 @@ internal static class MetricProbes
     public static async Task RunAsync(Prober prober, bool hasFailedReads)
     {
         var (_, _, target, stop) = prober;
-        if (target.Meter is not { } meter
-            || await meter.ReadMetricsAsync(stop) is not { } page
-            || await SidecarKeys.ReadAsync(target, stop) is not { } sidecar)
-        {
-            prober.RecordUnsupported(Probes.KeyMetrics, "the node did not serve /metrics");
-            return;
-        }
 
-        foreach (var answer in CompareKeys(page, sidecar))
-            prober.Record(target, Probes.KeyMetrics, answer);
-        if (hasFailedReads)
-            prober.Record(target, Probes.FailureMetric, Compare(page, "decrypt_failures_total", "", expected: null));
+        // The node samples some metrics only every few seconds.
+        var answers = await prober.RepeatAsync(
+            ReadAsync, all => all.TrueForAll(one => (one.Answer.Expected ?? one.Answer.Answer) == one.Answer.Answer));
+        foreach (var (probe, answer) in answers)
+            prober.Record(target, probe, answer);
+
+        async Task<List<(Probe Probe, ProbeAnswered Answer)>> ReadAsync()
+        {
+            if (target.Meter is not { } meter
+                || await meter.ReadMetricsAsync(stop) is not { } page
+                || await SidecarKeys.ReadAsync(target, stop) is not { } sidecar)
+            {
+                return [(Probes.KeyMetrics, new(ProbeResult.Unsupported, "the node did not serve /metrics"))];
+            }
+
+            var found = CompareKeys(page, sidecar).Select(answer => (Probes.KeyMetrics, answer)).ToList();
+            if (hasFailedReads)
+                found.Add((Probes.FailureMetric, Compare(page, "decrypt_failures_total", "", expected: null)));
+            return found;
+        }
     }
 
     public static IEnumerable<ProbeAnswered> CompareKeys(string page, Sidecar sidecar) =>

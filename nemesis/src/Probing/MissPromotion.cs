@@ -53,8 +53,14 @@ internal sealed record MissPromotion : ProbeFault
             try
             {
                 await isolation.BeginAsync(scene, stop);
-                await new RaftAdmin(leader.Admin).PromoteLearnerAsync(
-                    new RaftAdminPromoteLearnerRequest { Id = learner.Id, MinAppliedIndex = 1 }, prober.Timeout, stop);
+                if (!await PromoteAsync(prober, leader))
+                {
+                    prober.RecordUnsupported(
+                        MembershipProbes.PromotionMissed,
+                        "the build rules out a missed promotion: it promotes only a learner that answers");
+                    return;
+                }
+
                 await prober.CatchUpAsync(voters);
                 await minority.BeginAsync(scene, stop);
                 await RequireElectionAsync(prober, voters);
@@ -72,10 +78,38 @@ internal sealed record MissPromotion : ProbeFault
         }
     }
 
+    /// <summary>
+    /// Returns false if a leader that works does not promote the learner that is cut off. Any other failure is thrown.
+    /// </summary>
+    private static async Task<bool> PromoteAsync(Prober prober, INode leader)
+    {
+        var (scene, _, learner, stop) = prober;
+        try
+        {
+            await new RaftAdmin(leader.Admin).PromoteLearnerAsync(
+                new RaftAdminPromoteLearnerRequest { Id = learner.Id, MinAppliedIndex = 1 }, prober.Timeout, stop);
+            return true;
+        }
+        catch (GrpcException)
+        {
+            // A promotion that is merely slow would be committed before this write.
+            if (!await scene.Control.TryWriteAsync(leader, 1, prober.Timeout, stop)
+                || !await HasLeaderAsync(prober, [leader]) || !await ListsLearnerAsync(prober, leader))
+            {
+                throw;
+            }
+
+            return false;
+        }
+    }
+
+    private static async Task<bool> ListsLearnerAsync(Prober prober, INode node) =>
+        (await prober.Scene.Control.GetMembersAsync(node, prober.Timeout, prober.Stop))
+            .Any(member => member.Id == prober.Target.Id && member.IsLearner);
+
     private static async Task RequireElectionAsync(Prober prober, List<INode> voters)
     {
-        var members = await prober.Scene.Control.GetMembersAsync(prober.Target, prober.Timeout, prober.Stop);
-        if (!members.Any(member => member.Id == prober.Target.Id && member.IsLearner))
+        if (!await ListsLearnerAsync(prober, prober.Target))
             throw new TimeoutException($"{prober.Target.Id} did not miss its promotion");
         if (await HasLeaderAsync(prober, voters))
             throw new TimeoutException("the leader changed before it was cut off");

@@ -88,6 +88,19 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
     public void RecordUnsupported(Probe probe, string why) => Record(Target, probe, new(ProbeResult.Unsupported, why));
 
     /// <summary>
+    /// Checks whether the leader refused a member because nothing answered at its address. If so, records that the
+    /// build rules the probe out.
+    /// </summary>
+    public bool IsRuledOut(Probe probe, Member absent, ProbeAnswered added)
+    {
+        var isRuledOut =
+            added.Result == ProbeResult.Refused && added.Answer.Contains(absent.Address, StringComparison.Ordinal);
+        if (isRuledOut)
+            RecordUnsupported(probe, $"the build rules out {probe.Name}: it adds only a member that answers");
+        return isRuledOut;
+    }
+
+    /// <summary>
     /// Sends a call to the leader, retrying while the result is inconclusive, and records the result.
     /// </summary>
     public async Task<ProbeResult> CallAsync(Probe probe, Func<INode, Task> send)

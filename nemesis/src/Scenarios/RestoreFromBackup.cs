@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
-using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Nemesis.Faults;
@@ -14,7 +13,7 @@ internal sealed class RestoreFromBackup : Scenario
     public override string Name => "cold-restore";
 
     public override string Summary =>
-        "After the rollout and a range split, destroys the stopped cluster and starts it from copies of its disks, "
+        "After the rollout, destroys the stopped cluster and starts it from copies of its disks, "
         + "first without the KEK and then with it.";
 
     public override ImmutableArray<string> Ids => ["D-96", "D-162"];
@@ -31,7 +30,6 @@ internal sealed class RestoreFromBackup : Scenario
     public override void Write(Script script)
     {
         script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(60).RollOut().Grow(150);
-        script.Do(new SplitRange(), 0, FaultTarget.Leader).Grow(40);
         script.Do(new ColdRestore(), 0, script.Everyone).Elect().Grow(60);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class ShardedRollout : Scenario
     public override string Name => "sharded-rollout";
 
     public override string Summary =>
-        "Rolls out the storage envelope on three Raft groups, with a range split, a follower that misses a rotation, and a restart.";
+        "Rolls out the storage envelope on three Raft groups, with a follower that misses a rotation, and a restart.";
 
     public override ImmutableArray<string> Ids => [];
 
@@ -33,7 +33,7 @@ internal sealed class ShardedRollout : Scenario
 
     public override void Write(Script script)
     {
-        script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(40).Do(new SplitRange(), 0, FaultTarget.Leader);
+        script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(40);
         var away = script.Begin(new Kill(), FaultTarget.Follower(1));
         script.RollOut(RolloutAction.RotateStorage).Grow(150).End(away).Grow(40);
         script.Do(new Kill(), 1, FaultTarget.LeaderOf(2)).Elect().Grow(40);

@@ -66,13 +66,13 @@ internal sealed class SwarmCoverageTests
         var given = RandomPlans.Defaults with
         {
             KeepsOneGroup = true,
-            NodeEnv = RandomPlans.Defaults.NodeEnv.Add("ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT", "false"),
+            NodeEnv = RandomPlans.Defaults.NodeEnv.Add("ELASTICKV_FSM_SYNC_MODE", "sync"),
             Avoid = [new Avoidance { Workarounds = Workaround.All }],
         };
 
         foreach (var settings in Enumerable.Range(0, 60).Select(seed => swarms.Generate((ulong)seed, given).Settings))
         {
-            Assert.That((settings.GroupCount, settings.NodeEnv.Values.Single()), Is.EqualTo((1, "false")));
+            Assert.That((settings.GroupCount, settings.NodeEnv.Values.Single()), Is.EqualTo((1, "sync")));
             Assert.That(settings.Faults, Has.No.Member("rotate-on-startup"));
         }
     }

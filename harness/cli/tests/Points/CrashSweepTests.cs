@@ -90,22 +90,6 @@ internal sealed class CrashSweepTests
         Assert.That(runs.SelectMany(run => run.Kills).Count(kill => kill.At == Fatal), Is.EqualTo(1));
     }
 
-    [Test]
-    public void A_call_that_needs_SST_snapshots_is_swept_with_them()
-    {
-        Sweep(ScenarioSetup.Usual, out var runs);
-        var survey = PlanNext();
-        runs.Add(Simulate(survey.Name, survey.Plan));
-        var kill = PlanNext();
-
-        Assert.That(kill.Name, Is.EqualTo("crash-sst-install"));
-        Assert.That(kill.Plan.Settings.NodeEnv, Does.ContainKey("ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT"));
-
-        (string Name, Plan Plan) PlanNext() =>
-            new CrashSweep(new SweepPlans(ScenarioSetup.Usual), Table.DiskCalls, runs) { TriesSstSnapshots = true }
-                .PlanNext().Single();
-    }
-
     private static ImmutableArray<CrashResult> Sweep(PlanSettings settings, out List<SweepRun> runs, int maxOpen = 99)
     {
         runs = [];
@@ -131,7 +115,6 @@ internal sealed class CrashSweepTests
             .. SweepPlans.FewWrites.Select(label => Executed(label, "Fine")),
             Executed(SweepPlans.FewWrites[0], "Shared"),
             Executed("raft-rotation", "Shared"),
-            Executed("sst-install", "Never"),
             Executed("restart", "Fine", "Start", "Shared"),
             Executed(DiskCallsExecuted.FirstStart, "Start", "First"),
         ];

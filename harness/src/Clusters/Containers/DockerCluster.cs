@@ -198,7 +198,12 @@ internal sealed class DockerCluster : ICluster
             var toolboxes = parts.Select(part => part.Toolbox).ToList();
             var network = await DockerNetwork.CreateAsync(toolboxes, cancellationToken);
             var noClock = await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken);
-            return new DockerCluster(engine, labels, options, containers, disks, [.. parts.Select(part => new DockerNode(engine, part, options.RunDirectory, time))])
+            var ids = network.Abilities.ResetObstacle is null ? parts.ConvertAll(part => part.Node.Id) : [];
+            var nodes = parts.Select(part => new DockerNode(engine, part, options.RunDirectory, time)
+            {
+                DropPeers = () => GracefulStop.DropPeersAsync(network, part.Node.Id, ids),
+            });
+            return new DockerCluster(engine, labels, options, containers, disks, [.. nodes])
             {
                 Toolboxes = toolboxes,
                 Network = network,

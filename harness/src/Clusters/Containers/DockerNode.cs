@@ -209,11 +209,17 @@ internal sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWri
     public Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken) =>
         Disk.StallAsync(duration, cancellationToken);
 
+    /// <summary>Resets the connections between this node and the others.</summary>
+    internal Func<Task> DropPeers { get; init; } = () => Task.CompletedTask;
+
     public async Task StopAsync(TimeSpan grace, CancellationToken cancellationToken)
     {
         using var turn = await _changeLock.TakeAsync(cancellationToken);
-        if (Living is { } life)
-            await life.StopAsync(grace, cancellationToken);
+        if (Living is not { } life)
+            return;
+        var stopping = life.StopAsync(grace, cancellationToken);
+        await GracefulStop.WaitAsync(
+            stopping, () => PortProbe.AnswersGrpcAsync(_parts.Node, _time, CancellationToken.None), DropPeers, _time);
     }
 
     public async Task DumpAndKillAsync(CancellationToken cancellationToken)

@@ -18,11 +18,14 @@ internal static class PortProbe
     private static readonly byte[] Ping = [.. "*1\r\n$4\r\nPING\r\n"u8];
 
     public static StartReadiness ReadinessOf(ElastickvNode node, bool joins, bool isWiped, TimeProvider time) => new(
-        stop => AnswersAsync(node.Grpc, Http2Preface, time, stop),
+        stop => AnswersGrpcAsync(node, time, stop),
         stop => AnswersAsync(node.Redis, Ping, time, stop),
         joins,
         isWiped,
         time);
+
+    public static Task<bool> AnswersGrpcAsync(ElastickvNode node, TimeProvider time, CancellationToken stop) =>
+        AnswersAsync(node.Grpc, Http2Preface, time, stop);
 
     private static async Task<bool> AnswersAsync(IPEndPoint port, byte[] question, TimeProvider time, CancellationToken cancellationToken)
     {

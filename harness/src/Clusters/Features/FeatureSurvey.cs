@@ -136,7 +136,7 @@ internal sealed record FeatureSurvey
             Hints = Hints.AddRange(
                 from method in SimilarNames.ListUnknownChanges(schema)
                     .Except(Methods.Concat(Hints.Keys), StringComparer.Ordinal)
-                where missing is not [] && method.Contains("Encrypt", StringComparison.Ordinal)
+                where missing is not []
                 let line = FormatLine(features, new Declaration(choice, []).With(Role.Call, SimilarNames.Spell(method)))
                 select KeyValuePair.Create(method, $"it may change keys; {line}, with one of those operations")),
         };

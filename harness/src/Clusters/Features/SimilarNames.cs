@@ -21,9 +21,9 @@ internal static class SimilarNames
             "^(?=.*(encryption|dek|key|nonce))(.*(budget|ceiling)|(?=.*write).*(max|limit))"),
     ];
 
-    /// <summary>Lists the methods that the suite does not know, and that may change something.</summary>
+    /// <summary>Lists the unknown methods of the encryption service that may change something.</summary>
     public static IEnumerable<string> ListUnknownChanges(ProtoJson schema) =>
-        ListUnknown(Topic.Call, schema.Methods.Keys).Where(method => !Matches(Shorten(method), Reads));
+        ListUnknownCalls(schema).Where(method => !Matches(Shorten(method), Reads));
 
     /// <summary>Returns a declaration with the build's name that is most like the usual one in a role.</summary>
     public static Declaration Guess(Declaration names, string role, ProtoJson schema, IEnumerable<string> flags)
@@ -31,7 +31,7 @@ internal static class SimilarNames
         var unknown = role switch
         {
             Role.Call => ListUnknownChanges(schema),
-            Role.Status => ListUnknown(Topic.Call, schema.Methods.Keys).Except(ListUnknownChanges(schema)),
+            Role.Status => ListUnknownCalls(schema).Except(ListUnknownChanges(schema)),
             _ => ListUnknown(Topic.Flag, flags),
         };
         var pattern = Array.Find(Patterns, one => one.Feature == names.Feature && one.Role == role).Pattern;
@@ -45,6 +45,9 @@ internal static class SimilarNames
         name.StartsWith($"{Declaration.Service}.", StringComparison.Ordinal) ? Shorten(name) : name;
 
     private static string Shorten(string name) => name[(name.LastIndexOf('.') + 1)..];
+
+    private static IEnumerable<string> ListUnknownCalls(ProtoJson schema) => ListUnknown(
+        Topic.Call, schema.Methods.Keys.Where(method => EncryptionWords.AreIn(method[..^Shorten(method).Length])));
 
     private static IEnumerable<string> ListUnknown(Topic topic, IEnumerable<string> names) =>
         names.Where(name => Inventory.Current.Find(topic, name) is null).Order(StringComparer.Ordinal);

@@ -43,14 +43,6 @@ internal static class SidecarRebuild
         return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
     }
 
-    /// <summary>Returns a copy of the sidecar with a different <c>raft_applied_index</c>.</summary>
-    public static byte[] WithIndex(byte[] sidecar, ulong index)
-    {
-        var file = JsonNode.Parse(sidecar)!;
-        file["raft_applied_index"] = index;
-        return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
-    }
-
     /// <summary>
     /// Returns a copy of the sidecar with its nonce epochs raised safely above the highest used. Before Raft log
     /// encryption is enabled, the Raft key is skipped: it is unused, and a starting node takes epoch 0 anyway.

@@ -8,6 +8,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 /// <param name="source">The capture of the node whose newest snapshot is published.</param>
 internal sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimeProvider time) : IDisposable
 {
+    private const string Group = "1", Cluster = "c1";
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     private readonly TemporaryFolder _restored = TemporaryFolder.Create("restore");
@@ -27,7 +29,7 @@ internal sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimeP
         await RunAsync(
             [
                 "publish", "--data-dir", data, "--store", "local", "--local-root", Root,
-                "--group-id", "1", "--prefix", "p", "--source-cluster", "c1",
+                "--group-id", Group, "--prefix", "p", "--source-cluster", Cluster,
             ],
             cancellationToken);
         return FolderImage.Read(source.Node, Label, Root);
@@ -49,7 +51,7 @@ internal sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimeP
                 "restore", "--manifest-key", Path.GetRelativePath(Root, manifest),
                 "--data-dir", Path.Combine(parent.FullName, node.Id),
                 "--peers", string.Join(',', node.Peers.Select(peer => $"{peer.Id}={peer.Raft}")),
-                "--store", "local", "--local-root", Root,
+                "--store", "local", "--local-root", Root, "--expect-group", Group, "--expect-source-cluster", Cluster,
             ],
             cancellationToken);
         return FolderImage.Read(node.Id, Label, disk);

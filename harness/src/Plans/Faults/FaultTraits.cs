@@ -100,6 +100,11 @@ internal enum FaultTraits
     /// <summary>The fault changes a node's build. The catalogue has first the upgrade, then the rollback.</summary>
     UpgradesNode = 1 << 28,
 
+    /// <summary>
+    /// The fault has never been seen to work on elastickv, so only a nightly injects it without being asked to.
+    /// </summary>
+    Nightly = 1 << 29,
+
     /// <summary>The fault needs a transaction that spans Raft groups, to strike between its phases.</summary>
     InterruptsCommits = 1 << 30,
 }

@@ -3,10 +3,9 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
-/// <summary>Randomizes a swarm plan's cluster: its size, Raft groups, key service and storage modes.</summary>
+/// <summary>Randomizes a swarm plan's cluster: its size, Raft groups, key service and sync mode.</summary>
 internal static class ClusterShape
 {
-    public const string SstSnapshots = "ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT";
     private const int FiveNodesOneIn = 8, GroupsOneIn = 5, ServiceOneIn = 8, ModeOneIn = 4;
 
     /// <summary>
@@ -27,9 +26,8 @@ internal static class ClusterShape
             drawn = drawn with { KekService = service.Pick(offer.KeyServices) };
         }
 
-        if (random.Next(ModeOneIn) == 0)
-            drawn = SetMode(drawn, SstSnapshots, "true");
-
+        // Skipping a number keeps the plan that each seed has always had.
+        _ = random.Next(ModeOneIn);
         return random.Next(ModeOneIn) == 0 && !given.Workarounds.Any(workaround => workaround.NeedsSyncedStore)
             ? SetMode(drawn, Variables.SyncMode, "nosync")
             : drawn;

@@ -56,7 +56,11 @@ internal static class SwarmSettings
             .Select(_ => DrawLoad(ClusterShape.Draw(given, offer, random), offer, random));
         var settings = draws.FirstOrDefault(drawn => named.All(fault => Suits(fault, drawn))) ?? draws.First();
         var faults = DrawFaults(settings, offer, random).ToList();
-        if (seed >= FirstExtendedSeed && !IsBulky(settings))
+        if (seed < FirstExtendedSeed)
+        {
+            faults.RemoveAll(name => offer.Faults.Named(name).Has(FaultTraits.Nightly));
+        }
+        else if (!IsBulky(settings))
         {
             faults.AddRange(DrawLastFaults(settings, offer, random));
             settings = SettingTable.Draw(Emphasize(settings, offer), offer.Flags, random);

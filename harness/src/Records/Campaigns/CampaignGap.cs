@@ -43,8 +43,8 @@ internal sealed record CampaignGap(Untested Item, bool IsWaived)
                 .Select(item => new CampaignGap(item, campaign.Waivers.Cover(item.Name) || IsAccepted(item))),
         ];
 
-        bool IsAccepted(Untested item) =>
-            campaign.AcceptsKnown && item.Reason is UntestedReason.Avoided or UntestedReason.Quarantined;
+        bool IsAccepted(Untested item) => item.Reason == UntestedReason.LeftOut
+            || (campaign.AcceptsKnown && item.Reason is UntestedReason.Avoided or UntestedReason.Quarantined);
 
         bool IsReachedByRepeat(Untested item, CampaignRun run) => item.Reason == UntestedReason.NotReached
             && outcomes.Any(other => other.Run.Id == run.Id

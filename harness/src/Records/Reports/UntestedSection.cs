@@ -17,6 +17,7 @@ internal static class UntestedSection
         UntestedReason.Unavailable => "not possible here",
         UntestedReason.Avoided => "would hit a known bug",
         UntestedReason.Quarantined => "hidden by a known bug",
+        UntestedReason.LeftOut => "left out on purpose",
         _ => "nothing to check",
     };
 }

@@ -7,8 +7,9 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// Detects nodes whose process still runs with closed ports, as after a failed apply. Records the halt as an exit with
-/// its fatal log line, then kills and restarts the node.
+/// Detects nodes whose process still runs with closed ports, as after a failed apply. Ends its peers' streams, for
+/// which it waits before it exits. If it stays, records the halt as an exit with its fatal log line, then kills and
+/// restarts the node.
 /// </summary>
 internal sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {
@@ -32,13 +33,20 @@ internal sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeK
         {
             await Task.Delay(PollInterval, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             closed = !keeper.IsAtWork(node) && node.State == NodeState.Running && await IsClosedAsync(node, cancellationToken) ? closed + 1 : 0;
-            if (closed < MaxFailedPolls || keeper.IsAtWork(node) || node.State != NodeState.Running)
+            if (closed == 0 || keeper.IsAtWork(node) || node.State != NodeState.Running)
                 continue;
-            closed = 0;
 
             // A lost host also closes the ports, so require a fatal line in the node's log.
             if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(IsFatal) is not { } reason)
                 continue;
+            if (closed < MaxFailedPolls)
+            {
+                if (cluster.Machine.ResetObstacle is null)
+                    await GracefulStop.DropPeersAsync(cluster.Network, node.Id, cluster.Nodes.Select(one => one.Id));
+                continue;
+            }
+
+            closed = 0;
             var cause = keeper.IsExcused(node) ? ExitReason.Excused : ExitReason.Itself;
             await node.DumpAndKillAsync(CancellationToken.None);
             var halted = new NodeExited(ExitCode: null, reason) { Output = node.LastExit?.Output ?? [] };

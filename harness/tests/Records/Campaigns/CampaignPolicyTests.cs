@@ -158,7 +158,7 @@ internal sealed class CampaignPolicyTests
         var plan = run.Run.Plan with { Settings = run.Run.Plan.Settings with { NodeArgs = [flag] } };
         var gate = Gate(run with { Run = run.Run with { Plan = plan } });
         var features = InventoryFile.Parse("""[{ "flag": "pins", "tested-by": "backup" }]""", "formats.json")
-            .Apply(() => NewFeatures.Find(["raftId", "pins"], ["RaftAdmin.Status"], FeatureSurvey.Empty).ToList());
+            .Apply(() => NewFeatures.Find(["raftId", "pins"], [], ["RaftAdmin.Status"], FeatureSurvey.Empty));
         var campaign = gate.Campaign with { Unsupported = [.. features], Waivers = new([waiver]) };
 
         Assert.That((gate with { Campaign = campaign with { IsComplete = false } }).Verdict, Is.EqualTo(Verdict.Valid));

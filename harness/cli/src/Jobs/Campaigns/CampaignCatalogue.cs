@@ -140,6 +140,8 @@ internal static class CampaignCatalogue
 
         if (hasScenarios && planner.Scenarios.Contains(new KeyServiceFails().Name))
             parts = parts.Prepend(new CampaignPart { Scenarios = [KeyServiceStates.Title], Seeds = [seed] });
+        if (hasScenarios && new RestoreFromSnapshot() is var restore && planner.Fits(restore))
+            parts = parts.Prepend(new CampaignPart { Scenarios = [restore.Name], Seeds = [seed] });
         if (hasScenarios && budget >= LargeStoreBudget)
             parts = parts.Prepend(new CampaignPart { Scenarios = [LargeStore.Title], Seeds = [seed] });
         return definition with { Parts = [.. parts] };

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -43,15 +44,13 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     /// The default scenarios that fit the node setup. Encryption scenarios are excluded if encryption is off.
     /// </summary>
     public ImmutableArray<string> Scenarios => !field.IsDefault ? field : field =
-    [
-        .. ScenarioCatalogue.Usual
-            .Where(scenario => !(_usual.Unencrypted && scenario.NeedsEncryption)
-                && scenario.Fits(subject.Setup.ApplyTo(ScenarioSetup.Usual)))
-            .Select(scenario => scenario.Name)
-    ];
+        [.. ScenarioCatalogue.Usual.Where(Fits).Select(scenario => scenario.Name)];
 
     /// <summary>The scenarios of the designed features that the build has.</summary>
     public IEnumerable<string> FeatureScenarios => FeatureRuns.ListScenarios(subject, ShowsKnownIssue);
+
+    public bool Fits(Scenario scenario) =>
+        !(_usual.Unencrypted && scenario.NeedsEncryption) && scenario.Fits(subject.Setup.ApplyTo(ScenarioSetup.Usual));
 
     /// <summary>Checks whether a scenario is expected to trigger an open known issue on this build.</summary>
     public bool ShowsKnownIssue(string scenario) =>
@@ -102,11 +101,12 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     ];
 
     /// <summary>Plans a regression run for each fixed bug whose scenario is not already planned.</summary>
-    public IEnumerable<CampaignRun> PlanFixedBugs(ImmutableArray<CampaignRun> planned)
+    public IEnumerable<CampaignRun> PlanFixedBugs(ImmutableArray<CampaignRun> planned, bool isNightly)
     {
         var (files, seed) = (new ReproFiles(subject.Known), planned.FirstOrDefault()?.Plan.Seed ?? 1);
         return subject.Known.Fixed.Select(TryPlan).OfType<CampaignRun>()
             .ExceptBy(planned.Select(run => run.Name), run => run.Name, StringComparer.Ordinal)
+            .Where(run => isNightly || !run.Plan.Injects(fault => fault.Has(FaultTraits.Nightly)))
             .Where(run => FindObstacle(run) is null && FindUnsupported(run) is null);
 
         CampaignRun? TryPlan(KnownIssue issue)

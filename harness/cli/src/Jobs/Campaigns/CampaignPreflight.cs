@@ -5,6 +5,9 @@ using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -41,4 +44,10 @@ internal static class CampaignPreflight
            from skipped in PlanCoverage.FindSkipped(run.Plan, subject.Machine, support.Abilities, support.Profile)
            select skipped,
     ];
+
+    /// <summary>Names the faults that are left to the nightly, unless the campaign plans them all the same.</summary>
+    public static IEnumerable<Untested> ListNightlyFaults(IEnumerable<CampaignRun> runs) =>
+        from fault in FaultCatalogue.All
+        where fault.Has(FaultTraits.Nightly) && !runs.Any(run => run.Plan.Injects(one => one.Name == fault.Name))
+        select new Untested(UntestedReason.LeftOut, fault.Name, "only the nightly campaign injects it");
 }

@@ -22,7 +22,7 @@ internal static class CampaignSchedule
         {
             ImmutableArray<CampaignRun> planned = [.. definition.Parts.SelectMany(planner.Plan).DistinctBy(run => run.Id)];
             if (definition.AddsReproductions && (definition.Complete || definition.OffersChoice))
-                planned = planned.AddRange(planner.PlanFixedBugs(planned));
+                planned = planned.AddRange(planner.PlanFixedBugs(planned, isNightly: definition.OffersChoice));
             var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
 
             // A gate runs the supported part of a scenario. A nightly skips it, and needs no waiver.

@@ -132,9 +132,11 @@ internal static class CampaignSession
         var skipped = CampaignPreflight.FindSkipped(order);
         var campaign = order.Campaign.WaiveLacks(skipped);
         var features = order.Subjects.Select(subject => subject.Support).OfType<NodeSupport>()
-            .SelectMany(support => NewFeatures.Find(support.Profile.Flags, support.Calls, support.Profile.Features));
+            .SelectMany(support => NewFeatures.Find(
+                support.Profile.Flags, support.Abilities.EncryptionFlags, support.Calls, support.Profile.Features));
         var untested = FeatureRuns.FindUntested(order).ToList();
-        campaign = campaign with { Unsupported = [.. campaign.IsComplete ? skipped : [], .. features, .. untested] };
+        var planned = campaign.IsComplete ? skipped.Concat(CampaignPreflight.ListNightlyFaults(order.AllRuns)) : [];
+        campaign = campaign with { Unsupported = [.. planned, .. features, .. untested] };
         foreach (var item in untested)
             output.WriteLine(ErrorLine.Of($"will not be tested: {item.Name}: {item.Why}"));
         var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);

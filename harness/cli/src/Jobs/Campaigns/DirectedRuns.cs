@@ -100,7 +100,6 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
     {
         PowerLossUnsupportedReason = _subject.Machine.PowerObstacle,
         MaxOpen = order.Campaign.FillsBudget ? CrashTrigger.Writes.PerRun : int.MaxValue,
-        TriesSstSnapshots = targets.IsSweep || order.Campaign.FillsBudget,
         Swept = targets.Swept,
         TriesEveryTrigger = targets.IsSweep,
         SurveySeed = (ulong)order.Shard.Number,

@@ -22,10 +22,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Points;
 /// <param name="finished">In the order in which they ended.</param>
 internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places, IReadOnlyList<SweepRun> finished)
 {
-    private const string Survey = "survey", SstSurvey = "sst-survey";
+    private const string Survey = "survey";
 
     private readonly SweepRun? _survey = finished.FirstOrDefault(run => run.Trigger == Survey);
-    private readonly SweepRun? _sstSurvey = finished.FirstOrDefault(run => run.Trigger == SstSurvey);
 
     private readonly ILookup<(string?, CrashMode, string), SweepRun> _attempts = finished
         .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill), run.Trigger)))
@@ -38,11 +37,6 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// The maximum number of disk call sites under test at once, so that some are fully tested even if time is short.
     /// </summary>
     public int MaxOpen { get; init; } = int.MaxValue;
-
-    /// <summary>
-    /// Whether a second discovery run, with Pebble SST snapshots, looks for disk calls that the first missed.
-    /// </summary>
-    public bool TriesSstSnapshots { get; init; }
 
     /// <summary>
     /// Whether a kill that caused no failure is repeated even during node activities that need a whole run per kill.
@@ -69,16 +63,13 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         var attempts = places.OrderBy(place => (Swept.GetValueOrDefault(place.Site.Name), -RateForRotation(place)))
             .Select(place => Assess(place).Select(state => state.Next).OfType<Attempt>().ToList())
             .Where(open => open.Count > 0).Take(MaxOpen).SelectMany(open => open);
-        var runs =
+        return
             from attempt in attempts
             group attempt.Kill by (attempt.Trigger, attempt.Number, attempt.IsAlone, attempt.Kill.PowerLoss) into same
             from kills in same.Chunk(same.Key.IsAlone ? 1 : same.Key.Trigger.PerRun)
             let content = string.Join(' ', kills.Select(kill => $"{kill.At} {kill.Then} {kill.PowerLoss}"))
             let seed = Hash($"{content} {same.Key.Number}")
             select (SweepRun.Prefix + same.Key.Trigger.Name, plans.CreateKills(seed, same.Key.Trigger, kills));
-        var needsSurvey = TriesSstSnapshots && _sstSurvey is null && _survey.Outcome.Verdict != Verdict.Invalid
-            && plans.Triggers.Any(one => one.NeedsSstSnapshots) && places.Any(place => FindTriggers(place).IsEmpty);
-        return needsSurvey ? runs.Append((SweepRun.Prefix + SstSurvey, plans.CreateSstSurvey(SurveySeed))) : runs;
     }
 
     /// <summary>
@@ -111,7 +102,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         if (kills[0] is { Next: null, Result.Status: CrashStatus.NotReached } && triggers.Length > 1)
             kills.Add(Assess(place, kill, triggers[1], retries: false));
         var first = triggers[kills.Count - 1];
-        var others = triggers.Skip(kills.Count).Where(other => MayHaveOtherCaller(name, first, other))
+        var others = triggers.Skip(kills.Count).Where(other => MayHaveOtherCaller(name, other))
             .Select(other => Assess(place, kill, other, retries: false));
         if (kills[^1].Result.Status != CrashStatus.Survived)
             return kills[^1] is { Next: null, Result.Status: CrashStatus.NotReached } ? [.. kills, .. others] : kills;
@@ -136,9 +127,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// Checks whether to repeat a kill at a disk call during the activity <c>other</c>. Calls that every write makes
     /// are usually skipped, since the node would die too early.
     /// </summary>
-    private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
-        other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)
-        && (other == CrashTrigger.FirstStart || !IsInEveryWrite(call));
+    private bool MayHaveOtherCaller(string call, CrashTrigger other) =>
+        (other.PerRun > 1 || TriesEveryTrigger) && (other == CrashTrigger.FirstStart || !IsInEveryWrite(call));
 
     private State Assess(Point place, KillAtPoint kill, CrashTrigger trigger, bool retries)
     {
@@ -200,12 +190,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     private bool IsBlamed(SweepRun run, string? point) =>
         ListCauses(run).SelectMany(run.Blame).Any(blamed => (point ?? blamed) == blamed);
 
-    private SweepRun? SurveyOf(CrashTrigger trigger) => !trigger.NeedsSstSnapshots ? _survey
-        : _sstSurvey?.Outcome.Verdict == Verdict.Invalid ? null
-        : _sstSurvey;
-
     private ImmutableArray<CrashTrigger> FindTriggers(Point place) =>
-        plans.Triggers.RemoveAll(one => SurveyOf(one)?.ListDiskCalls(one.Name).Contains(place.Site.Name) != true);
+        plans.Triggers.RemoveAll(one => _survey?.ListDiskCalls(one.Name).Contains(place.Site.Name) != true);
 
     /// <summary>
     /// Picks the disk call for a kill during recovery, preferring recovery-only calls, then calls independent of client

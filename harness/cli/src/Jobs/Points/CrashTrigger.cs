@@ -53,8 +53,6 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
             Fits = settings => settings.GroupCount == 1,
             PerRun = 1,
         },
-        Writes with { Name = "sst-writes", NeedsSstSnapshots = true },
-        new("sst-install", ForceSnapshot) { NeedsSstSnapshots = true },
     ];
 
     public string Target { get; init; } = FaultTarget.Follower(1);
@@ -66,9 +64,6 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     /// How many more log entries to wait for while discovering which disk calls this activity causes.
     /// </summary>
     public int SurveyEntries { get; init; } = 10;
-
-    /// <summary>Whether the nodes must write their snapshots as Pebble tables, which is off by default.</summary>
-    public bool NeedsSstSnapshots { get; init; }
 
     public Predicate<PlanSettings> Fits { get; init; } = _ => true;
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
-using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Points;
@@ -28,33 +27,25 @@ internal sealed class SweepPlans(PlanSettings usual)
     /// <summary>The time limit per run, sized for a node that elects and restarts slowly.</summary>
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(180);
 
-    public ImmutableArray<CrashTrigger> Triggers { get; } = CrashTrigger.All.RemoveAll(trigger =>
-        !trigger.Fits(usual) || (trigger.NeedsSstSnapshots && usual.NodeEnv.ContainsKey(ClusterShape.SstSnapshots)));
+    public ImmutableArray<CrashTrigger> Triggers { get; } = CrashTrigger.All.RemoveAll(trigger => !trigger.Fits(usual));
 
     /// <summary>
     /// Creates a plan that records which disk calls each activity, such as the rollout, makes. It omits a node's first
     /// start, which every run records.
     /// </summary>
-    public Plan CreateSurvey(ulong seed) => Create(seed, hasSstSnapshots: false, script =>
+    public Plan CreateSurvey(ulong seed) => Create(seed, script =>
     {
         var triggers = Triggers.Remove(CrashTrigger.FirstStart).OrderBy(trigger => trigger != CrashTrigger.Rollout);
-        foreach (var trigger in triggers.Where(trigger => !trigger.NeedsSstSnapshots))
+        foreach (var trigger in triggers)
             InjectDuringTrigger(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
         script.WaitForSnapshot();
         foreach (var label in FewWrites)
             InjectDuringTrigger(script.Grow(FewEntries), new RecordDiskCalls { Label = label }, CrashTrigger.Writes, FewEntries);
     });
 
-    public Plan CreateSstSurvey(ulong seed) => Create(seed, hasSstSnapshots: true, script =>
-    {
-        script.RollOut();
-        foreach (var trigger in Triggers.Where(trigger => trigger.NeedsSstSnapshots))
-            InjectDuringTrigger(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
-    });
-
     public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills)
     {
-        var plan = Create(seed, trigger.NeedsSstSnapshots, script => WriteKills(script, trigger, kills));
+        var plan = Create(seed, script => WriteKills(script, trigger, kills));
         return trigger.Rotation is { } action ? plan with { Settings = AllowKillsDuring(action, plan) } : plan;
     }
 
@@ -106,10 +97,9 @@ internal sealed class SweepPlans(PlanSettings usual)
     /// Builds a crash-sweep plan that is not marked as a scenario. In a scenario, a kill that never fired would make
     /// the verdict unknown. The sweep reports such kills itself.
     /// </summary>
-    private Plan Create(ulong seed, bool hasSstSnapshots, Action<Script> write)
+    private Plan Create(ulong seed, Action<Script> write)
     {
-        var variables = hasSstSnapshots ? usual.NodeEnv.SetItem(ClusterShape.SstSnapshots, "true") : usual.NodeEnv;
-        var plan = new Steps(write).PlanOf(seed, usual with { NodeEnv = variables });
+        var plan = new Steps(write).PlanOf(seed, usual);
         return plan with { Scenario = null, Settings = plan.Settings with { Faults = [] } };
     }
 

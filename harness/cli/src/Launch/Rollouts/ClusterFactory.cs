@@ -3,8 +3,9 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Doctor;
-using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
@@ -41,10 +42,10 @@ internal static class ClusterFactory
         PreviousBinary = request.Previous,
         RunDirectory = folder.Root,
         NodeCount = request.Plan.Settings.Nodes,
-        Tuning = request.Plan.Settings.Tuning,
+        Tuning = FindTuning(request.Plan),
         Defect = request.Plan.Settings.Defect,
         BasePort = request.BasePort,
-        HasVolumes = NeedsVolumes(request),
+        HasVolumes = request.Plan.Injects(fault => fault.NeedsVolumes),
         InMemory = request.Plan.Settings.Dense,
     };
 
@@ -56,14 +57,15 @@ internal static class ClusterFactory
         PreviousImage = request.Previous,
         RunDirectory = folder.Root,
         NodeCount = request.Plan.Settings.Nodes,
-        Tuning = request.Plan.Settings.Tuning,
+        Tuning = FindTuning(request.Plan),
         Defect = request.Plan.Settings.Defect,
         BasePort = request.BasePort,
-        HasVolumes = NeedsVolumes(request),
+        HasVolumes = request.Plan.Injects(fault => fault.NeedsVolumes),
         InMemory = request.Plan.Settings.Dense,
         SavesDeadDisks = !request.DiscardsDisks,
         Say = say,
     };
 
-    private static bool NeedsVolumes(RolloutRequest request) => request.Plan.Steps.OfType<FaultBeginStep>().Any(step => step.Fault.NeedsVolumes);
+    private static NodeTuning FindTuning(Plan plan) =>
+        plan.Settings.Tuning with { AllowsSplits = plan.Injects(fault => fault is SplitRange) };
 }

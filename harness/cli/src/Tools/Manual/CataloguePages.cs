@@ -87,7 +87,7 @@ internal static class CataloguePages
     {
         if (fault.OnlyByName)
             yield return "Opt-in.";
-        if (fault.Has(FaultTraits.DrawnLast))
+        if (fault.Has(FaultTraits.DrawnLast | FaultTraits.Nightly))
             yield return "Not in the gate.";
         if (fault.After is { } step)
             yield return $"After `{step}`.";

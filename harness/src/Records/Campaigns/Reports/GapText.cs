@@ -40,7 +40,9 @@ internal static class GapText
 
     private static string Explain(CampaignGap gap) =>
         UntestedSection.Word(gap.Item.Reason)
-        + (gap is { IsWaived: true, Item.Reason: not UntestedReason.Avoided } ? ", which is allowed" : "");
+        + (gap.IsWaived && gap.Item.Reason is not (UntestedReason.Avoided or UntestedReason.LeftOut)
+            ? ", which is allowed"
+            : "");
 
     /// <summary>
     /// Returns the reason's label in JUnit case names. Keep it stable, since CI servers track history by name.
@@ -52,6 +54,7 @@ internal static class GapText
         UntestedReason.Unavailable => "unavailable here",
         UntestedReason.Avoided => "avoided",
         UntestedReason.Quarantined => "quarantined",
+        UntestedReason.LeftOut => "left out",
         _ => "not applicable",
     };
 }
