@@ -14,10 +14,10 @@ internal sealed class ClusterPlanTests
         PlanSample.Settings with { TimeLimit = TimeSpan.FromSeconds(120) };
 
     [Test]
-    public void A_plan_for_several_groups_splits_a_range_and_scatters_the_leaders([Range(1ul, 10ul)] ulong seed) =>
+    public void A_plan_for_several_groups_scatters_the_leaders([Range(1ul, 10ul)] ulong seed) =>
         Assert.That(
         FaultsOf(seed, Usual with { Groups = 3 }).Select(fault => fault.Name),
-        Is.SupersetOf(["split-range", "scatter-leaders"]).And.No.Member("replace-member").And.No.Member("learner"));
+        Has.Member("scatter-leaders").And.No.Member("replace-member").And.No.Member("learner"));
 
     [Test]
     public void Plans_aim_at_the_leader_of_every_group() => Assert.That(

@@ -15,7 +15,7 @@ internal static class GracefulStop
     public static Task DropPeersAsync(INetwork network, string node, IEnumerable<string> all) => Task.WhenAll(
         all.Where(peer => peer != node).Select(peer => network.ResetAsync(node, peer, CancellationToken.None)));
 
-    /// <summary>Waits for a stop, and ends the peers' streams once the node no longer needs them to hand over.</summary>
+    /// <summary>Waits for a stop, and ends the peers' streams once the node has handed over.</summary>
     public static async Task WaitAsync(Task stopping, Func<Task<bool>> isOpen, Func<Task> dropPeers, TimeProvider time)
     {
         while (await Task.WhenAny(stopping, Task.Delay(Pause, time, CancellationToken.None)) != stopping)

@@ -28,12 +28,6 @@ internal sealed record Avoidance
     /// <summary>Faults that are not injected, at all or at some moments.</summary>
     public ImmutableArray<AvoidedFault> Faults { get; init; } = [];
 
-    /// <summary>Whether writes go straight to the leader, so that no follower forwards them.</summary>
-    public bool Forwarding { get; init; }
-
-    /// <summary>Requests that go straight to the leader.</summary>
-    public ImmutableArray<string> ForwardedCommands { get; init; } = [];
-
     /// <summary>Whether the suite keeps moving the leaders of all Raft groups to one node.</summary>
     public bool LeadersApart { get; init; }
 

@@ -43,7 +43,7 @@ internal static class AvoidanceValidator
     /// <summary>Checks everything but the names of faults.</summary>
     internal static void CheckFields(Avoidance avoidance)
     {
-        if (avoidance.Commands.Concat(avoidance.ForwardedCommands).Any(string.IsNullOrWhiteSpace))
+        if (avoidance.Commands.Any(string.IsNullOrWhiteSpace))
             throw new PlanException("an avoided command is empty; give its name, such as SCAN.");
         foreach (var pair in avoidance.Pairs)
             PairName.Parse(pair);

@@ -13,11 +13,6 @@ namespace Elastickv.Jepsen.Harness.Plans;
 internal static class PlanCoverage
 {
     /// <summary>
-    /// The name that reports use for write forwarding by followers when a known issue leaves it untested.
-    /// </summary>
-    public const string Forwarding = "forwarding";
-
-    /// <summary>
     /// The faults and rollout steps of a plan that the node does not support or the machine does not allow, under the
     /// names that the run would report. Faults that the plan avoids altogether are left out.
     /// </summary>
@@ -82,13 +77,9 @@ internal static class PlanCoverage
             yield return new AvoidedSubject("leaders-apart", "one node is kept as the leader of all Raft groups");
         if (avoidance.AcrossGroups && settings.GroupCount > 1)
             yield return new AvoidedSubject("across-groups", "no request spans Raft groups");
-        if (avoidance.Forwarding)
-            yield return new AvoidedSubject(Forwarding, "writes go straight to the leader");
         var workarounds = WorkaroundCatalogue.Create(avoidance);
         foreach (var subject in workarounds.SelectMany(workaround => workaround.ListUntested(settings)))
             yield return subject;
-        foreach (var command in avoidance.ForwardedCommands)
-            yield return new AvoidedSubject(command, "never sent through a follower");
         if (!avoidance.NodeArgs.IsEmpty)
             yield return new AvoidedSubject(
                 "node-args", $"nodes always run with {string.Join(' ', avoidance.NodeArgs)}");

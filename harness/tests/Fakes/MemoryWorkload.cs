@@ -25,6 +25,12 @@ internal sealed class MemoryWorkload(MemoryCluster cluster) : IWorkload
     /// <summary>If set, every operation has a rival, and none completes before this does.</summary>
     public Task? RaceEnds { get; set; }
 
+    /// <summary>Whether only the leader serves requests.</summary>
+    public bool NeedsLeader { get; set; }
+
+    public RequestKind KindOf(Invocation invocation) =>
+        new([invocation.Function]) { Writes = invocation.Function != FunctionName.Read, NeedsLeader = NeedsLeader };
+
     public Invocation Next(OperationSlot slot) =>
         RaceEnds is not null ? Probe(slot) with { Rival = Probe }
         : slot.Index % 4 == 0 ? Probe(slot)

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Runs;
-using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -27,13 +26,10 @@ internal sealed class DuplicateForward : Scenario
     [
         new(
             "A forwarded write takes effect at most once, so an overwritten value never reappears.",
-            ["linearizable", "durable"])
-        {
-            Needs = PlanCoverage.Forwarding
-        },
+            ["linearizable", "durable"]),
         new(
             "A failure between nodes reaches the client with an error code.",
-            [ErrorCodeChecker.Title]) { Needs = PlanCoverage.Forwarding },
+            [ErrorCodeChecker.Title]),
     ];
 
     public override void Write(Script script)

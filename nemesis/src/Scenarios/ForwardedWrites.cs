@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -22,7 +21,7 @@ internal sealed class ForwardedWrites : Scenario
     [
         new(
             "A forwarded write is encrypted like any other.",
-            ["envelopes", "canary-scan"]) { Needs = PlanCoverage.Forwarding },
+            ["envelopes", "canary-scan"]),
     ];
 
     public override void Write(Script script)

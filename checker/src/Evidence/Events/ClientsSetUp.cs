@@ -10,7 +10,7 @@ internal sealed record ClientsSetUp(ImmutableSortedDictionary<string, SetupResul
     public const string Note = "clients-set-up";
 
     /// <summary>
-    /// Whether the plan avoids forwarded writes. The liveness probe then writes through the leader and reads through
+    /// Whether a stored run avoided forwarded writes. Its liveness probe then wrote through the leader and read through
     /// every node.
     /// </summary>
     public bool WritesGoToLeader { get; init; }

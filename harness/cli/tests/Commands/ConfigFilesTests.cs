@@ -92,7 +92,7 @@ internal sealed class ConfigFilesTests : IDisposable
         Assert.That(Matches("known-issues", KnownIssueFile.ReadShippedText()));
         Assert.That(Matches("known-issues", """{"$schema": "x", "issues": []}"""));
         Assert.That(Matches("campaign", """{"parts": [{"seed": 1}]}"""), Is.False);
-        Assert.That(Matches("known-issues", """[{"id": "a", "link": "", "avoid": {"forwarding": 1}}]"""), Is.False);
+        Assert.That(Matches("known-issues", """[{"id": "a", "link": "", "avoid": {"leaders-apart": 1}}]"""), Is.False);
     }
 
     private static bool Matches(string kind, string text)

@@ -39,7 +39,7 @@ internal sealed class RemovedNamesTests : IDisposable
     {
         var issue = ReadEntry("""
             'explains': [{ 'kind': 'lost-updates' }, { 'kind': 'failures', 'error': 'busy', 'through': 'any' }],
-            'avoid': { 'workarounds': ['raise-sidecar-index', 'seed-store'] },
+            'avoid': { 'workarounds': ['raise-sidecar-index', 'seed-store'], 'forwarding': true },
             'lives': [{ 'trigger': 'restart raised$', 'shows': ['stops'], 'shortest': ['lone, restart raised'] }]
             """);
 
@@ -60,6 +60,7 @@ internal sealed class RemovedNamesTests : IDisposable
         var plan = ScenarioFile.Parse(text.Replace('\'', '"'), "old.json").PlanOf(1, Overrides.None);
         var stored = JsonNode.Parse(PlanFile.Bytes(plan))!;
         stored["settings"]!["avoid"]![0]!["workarounds"]!.AsArray().Add(name);
+        stored["settings"]!["avoid"]![0]!["forwarded-commands"] = new JsonArray("SCAN");
 
         var read = PlanFile.Parse(Encoding.UTF8.GetBytes(stored.ToJsonString()), "plan.json", FaultCatalogue.All);
 

@@ -62,7 +62,8 @@ internal sealed class ScenarioFileTests : IDisposable
         var text = ScenarioExport.Format(random, "a \"bug\"");
 
         var file = ScenarioFile.Read(Write(text));
-        var plan = file.PlanOf(file.Seed!.Value, Overrides.None.Avoiding([new Avoidance { Issue = "U-03", Forwarding = true }]));
+        var plan = file.PlanOf(
+            file.Seed!.Value, Overrides.None.Avoiding([new Avoidance { Issue = "U-23", LeadersApart = true }]));
 
         var expected = random.Settings with { Defect = null, Captures = 0, Faults = plan.Settings.Faults };
         Assert.That(MatchesSchema(text));

@@ -12,7 +12,9 @@ internal static partial class EncryptionWords
 
     /// <summary>Matches between the words of a name, as in <c>RewrapDEKs</c> and <c>KEKFile</c>.</summary>
     [GeneratedRegex(
-        "[-_.]|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+        "[-_.]|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Boundary();
 
     [GeneratedRegex(

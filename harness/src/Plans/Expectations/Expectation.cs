@@ -19,9 +19,7 @@ internal sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         "Everything that was planned was done and seen.",
     ];
 
-    /// <summary>
-    /// The name of a feature that this expectation needs, and that a known issue may exclude; null for none.
-    /// </summary>
+    /// <summary>In a stored plan, a feature that this expectation needs and a known issue could exclude.</summary>
     public string? Needs { get; init; }
 
     /// <summary>

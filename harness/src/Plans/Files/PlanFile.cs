@@ -92,12 +92,13 @@ internal static class PlanFile
         try
         {
             json = json.StartsWith(Encoding.UTF8.Preamble) ? json[Encoding.UTF8.Preamble.Length..] : json;
-            var plan = JsonSerializer.Deserialize<Plan>(json, options)
-                ?? throw new PlanException($"{source}: is null and not a plan.");
-
-            // The text is read first, since only its errors have a line.
             var root = JsonSerializer.Deserialize<JsonNode>(json, options);
-            return RemovedNames.Migrate(root) is [] ? plan : root.Deserialize<Plan>(options)!;
+
+            // The text is preferred, since only its errors have a line.
+            var plan = RemovedNames.Migrate(root) is []
+                ? JsonSerializer.Deserialize<Plan>(json, options)
+                : root.Deserialize<Plan>(options);
+            return plan ?? throw new PlanException($"{source}: is null and not a plan.");
         }
         catch (Exception exception) when (exception is JsonException or NotSupportedException && IsScenario(json))
         {

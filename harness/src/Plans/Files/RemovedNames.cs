@@ -15,6 +15,8 @@ internal static class RemovedNames
 
     private static readonly string[] Workarounds = ["raise-sidecar-index", "forward-canaries", "transfer-when-stalled"];
 
+    private static readonly string[] AvoidanceFields = ["forwarding", "forwarded-commands"];
+
     /// <summary>The fields of explanations, triggers and tries.</summary>
     private static readonly string[] Parameters = ["through", "disturbed", "role", "does"];
 
@@ -55,6 +57,11 @@ internal static class RemovedNames
         found.AddRange(removed.Select(name => $"{name}"));
         if (removed.Count > 0)
             fields["workarounds"] = kept;
+        foreach (var name in AvoidanceFields)
+        {
+            if (fields.Remove(name))
+                found.Add(name);
+        }
     }
 
     private static void MigrateIssue(JsonObject issue, List<string> found)

@@ -52,9 +52,7 @@ internal sealed class GroupProbe(ICluster cluster, IClusterControl control, Time
         return [.. groups.Where(group => !served[group - 1])];
     }
 
-    /// <summary>
-    /// Writes to a group through the default group's leader, since a known issue may rule out forwarding.
-    /// </summary>
+    /// <summary>Writes to a group through the default group's leader.</summary>
     private async Task<bool> TryWriteAsync(int group, CancellationToken cancellationToken) =>
         await control.FindLeaderAsync(TimeSpan.Zero, cancellationToken) is { } leader
         && await control.TryWriteAsync(leader, group, WriteTimeout, cancellationToken);

@@ -41,7 +41,7 @@ internal sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLo
         // Reads that also write, such as the drain of a queue, come last: they may use up the time.
         var reads = workload.ReadEverything().Where(IsAllowed).OrderBy(read => workload.KindOf(read).Writes).ToList();
         timeline.Record(RunEventKind.FinalReads, "final-reads", $"{reads.Count} keys from {cluster.Nodes.Count} nodes");
-        var byRoute = reads.ToLookup(read => Policy?.NeedsLeader(workload.KindOf(read)) == true);
+        var byRoute = reads.ToLookup(read => Policy is not null && workload.KindOf(read).NeedsLeader);
         var readers = cluster.Nodes
             .Where(node => !isOutside(node))
             .Select(node => ReadAllAsync(node, byRoute[false], isServing && !Unresponsive.Contains(node), cancellationToken))

@@ -13,7 +13,7 @@ internal sealed class LeaderSessions(RequestPolicy policy, IWorkload workload, H
     /// <summary>The session on the node that leads now; null if none does.</summary>
     public async Task<ClientSession?> FindAsync() => await policy.Leader.RefreshAsync() is { } leader ? At(leader) : null;
 
-    public ClientSession At(INode node)
+    private ClientSession At(INode node)
     {
         if (!_sessions.TryGetValue(node, out var session))
             _sessions[node] = session = new ClientSession(node, workload, history, numbers) { Policy = policy };

@@ -42,12 +42,9 @@ internal sealed class LivenessProbe(ICluster cluster, IWorkload workload, Histor
         var limit = running == 0 ? TimeSpan.Zero : areFew ? LimitWithoutQuorum : Limit;
         using var overrun = new CancellationTokenSource(limit + Overrun, time);
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(overrun.Token, cancellationToken);
-
-        // Where no follower may forward a write, each node shows with a read that it serves.
-        var leaderWrite = Policy is { WritesGoToLeader: true } ? WriteAtLeaderAsync(Policy, limit, abort.Token, cancellationToken) : null;
         var served = await Task.WhenAll(cluster.Nodes.Select(node => ProbeAsync(node, limit, abort.Token, cancellationToken)));
         Unresponsive = [.. cluster.Nodes.Where((_, index) => !served[index])];
-        return leaderWrite is null ? served.Contains(true) : await leaderWrite;
+        return served.Contains(true);
     }
 
     private async Task<bool> ProbeAsync(INode node, TimeSpan limit, CancellationToken abort, CancellationToken cancellationToken)
@@ -55,7 +52,7 @@ internal sealed class LivenessProbe(ICluster cluster, IWorkload workload, Histor
         await using var session = new ClientSession(node, workload, history, numbers) { Policy = Policy };
         var downSince = time.GetTimestamp();
         return await RepeatAsync(
-            isFresh => TryAsync(session, SuitsEveryNode, isFresh, abort), GiveUpIfDown, limit, cancellationToken);
+            isFresh => TryAsync(session, isFresh, abort), GiveUpIfDown, limit, cancellationToken);
 
         bool GiveUpIfDown()
         {
@@ -66,20 +63,6 @@ internal sealed class LivenessProbe(ICluster cluster, IWorkload workload, Histor
             timeline.Record(RunEventKind.Note, RunNote.StillDown, [node.Id], "it could not be kept running");
             return true;
         }
-    }
-
-    private async Task<bool> WriteAtLeaderAsync(
-        RequestPolicy policy, TimeSpan limit, CancellationToken abort, CancellationToken cancellationToken)
-    {
-        await using var sessions = new LeaderSessions(policy, workload, history, numbers);
-        return await RepeatAsync(WriteAsync, () => false, limit, cancellationToken);
-
-        // Without a leader nothing can be forwarded, and the history must show that a write was tried.
-        async Task<bool> WriteAsync(bool isFresh) => await TryAsync(
-            await sessions.FindAsync() ?? sessions.At(cluster.Nodes[0]),
-            kind => kind.Writes && policy.Allows(kind),
-            isFresh,
-            abort);
     }
 
     /// <summary>
@@ -102,11 +85,10 @@ internal sealed class LivenessProbe(ICluster cluster, IWorkload workload, Histor
         }
     }
 
-    private bool SuitsEveryNode(RequestKind kind) =>
-        Policy is null ? !kind.NeedsLeader : Policy.Allows(kind) && !Policy.NeedsLeader(kind);
+    private bool SuitsEveryNode(RequestKind kind) => !kind.NeedsLeader && Policy?.Allows(kind) != false;
 
-    private async Task<bool> TryAsync(
-        ClientSession session, Func<RequestKind, bool> admits, bool isFresh, CancellationToken abort) =>
-        await session.TryInvokeAsync(slot => workload.TryProbe(slot with { WantsFreshKey = isFresh }, admits), abort)
+    private async Task<bool> TryAsync(ClientSession session, bool isFresh, CancellationToken abort) =>
+        await session.TryInvokeAsync(
+            slot => workload.TryProbe(slot with { WantsFreshKey = isFresh }, SuitsEveryNode), abort)
             is { Type: OperationType.Ok };
 }

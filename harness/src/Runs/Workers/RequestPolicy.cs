@@ -16,24 +16,15 @@ internal sealed class RequestPolicy
 {
     private static readonly TimeSpan LeaderPollInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>
-    /// The leader polling interval when forwarding is excluded, short because a stale view would send writes to a
-    /// follower.
-    /// </summary>
-    private static readonly TimeSpan ShortLeaderPollInterval = TimeSpan.FromMilliseconds(50);
-
-    private readonly ImmutableHashSet<string> _leaderCommands;
     private readonly CrashSuspects _suspects;
     private readonly ConcurrentQueue<(string Kind, string Node)> _unrecordedDrops = new();
     private readonly Timeline _timeline;
 
     public RequestPolicy(ImmutableArray<Avoidance> avoid, IClusterControl control, Timeline timeline, TimeProvider time)
     {
-        var ignoreCase = StringComparer.OrdinalIgnoreCase;
-        AvoidedCommands = avoid.SelectMany(avoided => avoided.Commands).ToImmutableHashSet(ignoreCase);
-        _leaderCommands = avoid.SelectMany(avoided => avoided.ForwardedCommands).ToImmutableHashSet(ignoreCase);
-        WritesGoToLeader = avoid.Any(avoided => avoided.Forwarding);
-        Leader = new LeaderView(control, WritesGoToLeader ? ShortLeaderPollInterval : LeaderPollInterval, time);
+        AvoidedCommands = avoid.SelectMany(avoided => avoided.Commands)
+            .ToImmutableHashSet(StringComparer.OrdinalIgnoreCase);
+        Leader = new LeaderView(control, LeaderPollInterval, time);
         Time = time;
         _suspects = new CrashSuspects(time);
         _timeline = timeline;
@@ -41,8 +32,6 @@ internal sealed class RequestPolicy
     }
 
     public ImmutableHashSet<string> AvoidedCommands { get; }
-
-    public bool WritesGoToLeader { get; }
 
     public LeaderView Leader { get; }
 
@@ -59,12 +48,9 @@ internal sealed class RequestPolicy
     public bool Allows(RequestKind kind) =>
         !kind.Commands.Any(command => AvoidedCommands.Contains(command) || _suspects.IsConvicted(command));
 
-    public bool NeedsLeader(RequestKind kind) =>
-        kind.NeedsLeader || (kind.Writes && WritesGoToLeader) || kind.Commands.Any(_leaderCommands.Contains);
-
     /// <summary>Checks whether a request may be sent to this node now.</summary>
     public bool Admits(RequestKind kind, INode node) =>
-        Allows(kind) && _suspects.MayBegin(kind.Name) && (!NeedsLeader(kind) || Leader.Leads(node));
+        Allows(kind) && _suspects.MayBegin(kind.Name) && (!kind.NeedsLeader || Leader.Leads(node));
 
     public SentRequest Begin(RequestKind kind, INode node) => _suspects.Begin(kind.Name, node.Id);
 
@@ -73,7 +59,7 @@ internal sealed class RequestPolicy
         _suspects.End(request, completion);
         if (completion.Type == OperationType.Ok && kind.Writes)
             Backpressure.AddAcknowledgedWrite(completion.Latency);
-        if (completion.Type == OperationType.Info && NeedsLeader(kind))
+        if (completion.Type == OperationType.Info && kind.NeedsLeader)
             Leader.Invalidate();
         RecordDrops();
     }

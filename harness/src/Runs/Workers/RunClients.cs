@@ -59,7 +59,7 @@ internal sealed class RunClients(
             Timeout = SetupTimeout * _policy.Backpressure.TimeoutFactor,
         };
         var results = await workload.SetUpAsync(context, cancellationToken);
-        var setUp = new ClientsSetUp(results) { WritesGoToLeader = _policy.WritesGoToLeader };
+        var setUp = new ClientsSetUp(results);
         timeline.RecordData(RunEventKind.Note, ClientsSetUp.Note, [], setUp);
         foreach (var (name, result) in results.Where(result => result.Value.Status != SetupStatus.Ready))
             timeline.RecordData(RunEventKind.Note, RunNote.WorkloadSkipped, [], new WorkloadSkipped(name, result.Reason ?? ""));

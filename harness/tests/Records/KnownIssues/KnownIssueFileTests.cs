@@ -50,8 +50,8 @@ internal sealed class KnownIssueFileTests : IDisposable
     {
         var issues = Read("""
             [{"id": "a", "link": "l", "signature": "a", "scenario": "own", "despite": ["b"]},
-             {"id": "b", "link": "l", "signature": "b", "avoid": {"forwarding": true}},
-             {"id": "c", "link": "l", "signature": "c", "avoid": {"forwarding": true}}]
+             {"id": "b", "link": "l", "signature": "b", "avoid": {"leaders-apart": true}},
+             {"id": "c", "link": "l", "signature": "c", "avoid": {"leaders-apart": true}}]
             """);
 
         Assert.That(KnownCauses.Avoidances(issues, "node", "own").Select(avoided => avoided.Issue), Is.EqualTo(["c"]));

@@ -45,7 +45,8 @@ internal sealed class RunClientsTests
     [Test]
     public async Task A_competing_write_goes_to_the_same_node_from_another_process_before_the_first_reply()
     {
-        var clients = await SetUpAsync(new Avoidance { Forwarding = true });
+        _workload.NeedsLeader = true;
+        var clients = await SetUpAsync(new Avoidance());
         var replies = new TaskCompletionSource();
         _workload.RaceEnds = replies.Task;
 
@@ -68,20 +69,10 @@ internal sealed class RunClientsTests
     }
 
     [Test]
-    public async Task Where_forwarding_is_avoided_only_the_leader_gets_writes()
-    {
-        var clients = await SetUpAsync(new Avoidance { Forwarding = true });
-
-        await WorkUntilAsync(clients, () => _operations.Count > 20);
-
-        Assert.That(NodesOf(FunctionName.Write), Is.EqualTo(new[] { "n1" }));
-        Assert.That(_events.All.Select(happened => happened.Data).OfType<ClientsSetUp>().Single().WritesGoToLeader, Is.True);
-    }
-
-    [Test]
     public async Task A_final_read_that_must_not_be_forwarded_goes_to_the_leader()
     {
-        var clients = await SetUpAsync(new Avoidance { ForwardedCommands = [FunctionName.Read] });
+        _workload.NeedsLeader = true;
+        var clients = await SetUpAsync(new Avoidance());
         _cluster.Successor = "n2";
 
         await clients.ReadEverythingAsync(isServing: true, _ => false, CancellationToken.None);

@@ -38,7 +38,7 @@ internal static class Misspellings
         .. PromiseCatalogue.All.SelectMany(promise => promise.Needs.Add(promise.Id)),
         .. QuarantineNames.FindCheckers(),
         AvoidedFault.Restarts, AvoidedFault.Transfers, AvoidedFault.Lagging, AvoidedFault.Snapshots,
-        PlanCoverage.Forwarding, QuietPeriodSkipped.Subject, WaitExpired.Subject, EnvelopeChecker.RaftEnvelopeSubject,
+        QuietPeriodSkipped.Subject, WaitExpired.Subject, EnvelopeChecker.RaftEnvelopeSubject,
         ChangeReport.Subject,
     ]);
 
@@ -47,8 +47,7 @@ internal static class Misspellings
     {
         foreach (var issue in issues)
         {
-            var commands = issue.Avoid is { } avoid ? avoid.Commands.AddRange(avoid.ForwardedCommands) : [];
-            var error = Find(commands, Commands) ?? Find(issue.Lacks, Waivable)
+            var error = Find(issue.Avoid?.Commands ?? [], Commands) ?? Find(issue.Lacks, Waivable)
                 ?? Find(issue.Avoid?.Settings ?? [], Settings) ?? CollisionNames.FindUnknown(issue.Avoid);
             if (error is not null)
                 throw new MalformedInputException(source, 0, $"in {issue.Id}, {error}");

@@ -131,7 +131,6 @@ internal static class DataPromises
                 "not-linearizable", "stale-read", "write-lost", "write-twice", "failed-write-applied",
                 "future-value",
             ],
-            Needs = ["forwarding"],
             Defect = "committed-write-refused",
         },
         new("transactions-atomic", "§13.3", "Transactions and scripts stay strictly serializable.")
