@@ -103,7 +103,7 @@ scenario_only = $(strip $(foreach name,KEEP VERBOSE ARCHIVE ACCEPT_RARE UPGRADE_
 plants = $(if $(value NODE_BINARY)$(value IMAGE)$(node_env),,$(shell $(JEPSEN) defects | grep -wF -- $(call quote,$*)))
 repro_command = $(if $(filter U-% C-%,$*),$(if $(or $(scenario_only),$(plants)),scenario,repro),scenario)
 
-repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINARY=PATH tests your node for a known bug
+repro-%: build ## Run one scenario or planted defect; make repro-U-05 NODE_BINARY=PATH tests your node for a known bug
 	@$(JEPSEN) $(repro_command) $* $(if $(filter soak,$*),$(call option,--time-limit,TIME_LIMIT)) $(run)
 
 # Options of a campaign: SEED, GENERATOR, NO_SCENARIOS and LAST_GOOD are for nightly only.

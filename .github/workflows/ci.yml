@@ -43,4 +43,4 @@ jobs:
     uses: ./.github/workflows/campaign.yml
     with:
       campaign: pull-request
-      commit: d9a031d086291c54f9f53907773f829f5856df76
+      commit: 1b8cafce24af6b277ee481ac9302aba80d41949a

@@ -31,7 +31,7 @@ internal sealed class ReproCommand
 
     private readonly Argument<string[]> _ids = new("id")
     {
-        Description = "Known issues, such as U-70, request files (FILE.txt), or features, such as retire, whose "
+        Description = "Known issues, such as U-05, request files (FILE.txt), or features, such as retire, whose "
             + "lives are shipped. [default: all bugs, the worst first]",
         Arity = ArgumentArity.ZeroOrMore,
     };

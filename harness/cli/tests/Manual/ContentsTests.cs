@@ -58,7 +58,7 @@ internal sealed class ContentsTests
     [TestCase("nodes.md", "## Optional settings")]
     [TestCase("promises.md", "## The promises")]
     [TestCase("reference/explanations.md", "\"when\"")]
-    [TestCase("regressions.md", "syscall.SIGTERM")]
+    [TestCase("regressions.md", "SIGTERM")]
     [TestCase("request-tables.md", "## Races")]
     [TestCase("requests.md", "## Placeholders")]
     [TestCase("scenario-files.md", "\"steps\"")]

@@ -12,7 +12,7 @@ internal static class RootHelp
         "rollout",
         "campaign pull-request --against ./elastickv-base",
         "campaign gate",
-        "repro U-70",
+        "repro U-05",
         "explain > bug.md",
     ];
 
