@@ -1,6 +1,6 @@
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// Attributes node stops and disk findings to the bug that caused them. For example, a node that runs without its keys
 /// stores cleartext, diverges and halts, all from one bug.
 /// </summary>
-internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clue> clues)
+internal sealed class DamageRules(RunRecord run, NodeLogs logs, List<Clue> clues)
 {
     /// <summary>
     /// The time after a forbidden admin call within which a node's halt is blamed on that call, in nanoseconds.
@@ -39,7 +39,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     public void ApplyToClients() => FollowDamage(clue => clue.Mechanism.Scope == MechanismScope.Key);
 
     /// <summary>Whether a node's error says that it lacks a key or its sidecar.</summary>
-    public static bool IsAboutMissingKeys(Finding stop) => MissingKeys().IsMatch(stop.Variant ?? "");
+    public static bool IsAboutMissingKeys(Finding stop) => LogLines.MissingKeys.IsMatch(stop.Variant ?? "");
 
     private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
 
@@ -52,7 +52,8 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     private static bool IsAboutEnvelopes(Clue clue) =>
         IsStop(clue) && clue.Finding.Variant?.Contains("envelope", StringComparison.Ordinal) == true;
 
-    private static bool IsAboutStaleSidecar(Clue clue) => clue.Finding.Variant?.Contains("raft_applied_index is behind", StringComparison.Ordinal) == true;
+    private static bool IsAboutStaleSidecar(Clue clue) =>
+        clue.Finding.Variant?.Contains(LogLines.StaleSidecar, StringComparison.Ordinal) == true;
 
     private static bool IsSidecarLag(Clue clue) => MechanismCatalogue.IsSidecarLag(clue.Finding);
 
@@ -219,7 +220,4 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         if (FindUnexplained(clue => clue.Signature is Signatures.ClearLog or Signatures.CorruptEntry) is [var entry, ..])
             Follow(FindUnexplained(IsAboutEnvelopes), entry);
     }
-
-    [GeneratedRegex(@"unknown key|sidecar.*(no such file|missing|not found)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex MissingKeys();
 }

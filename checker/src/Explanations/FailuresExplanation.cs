@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 

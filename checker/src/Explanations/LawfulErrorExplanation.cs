@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs.Requests;
 
@@ -43,9 +44,9 @@ internal sealed record LawfulErrorExplanation(
         }
         else if (unlisted is [var first, ..] && !account.Entries.Any(Matches))
         {
-            context.Decline($"the regular expression {Error} does not match: {LawfulErrors.Unwrap(first.Error)}");
+            context.Decline($"the regular expression {Error} does not match: {ErrorTexts.Unwrap(first.Error)}");
         }
     }
 
-    private bool Matches(AccountEntry entry) => Parameters.Matches(Error, LawfulErrors.Unwrap(entry.Error));
+    private bool Matches(AccountEntry entry) => Parameters.Matches(Error, ErrorTexts.Unwrap(entry.Error));
 }

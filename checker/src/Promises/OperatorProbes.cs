@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
@@ -14,7 +15,8 @@ internal static class OperatorProbes
     public static readonly Probe Keys = Racing("a read of the keys among concurrent calls");
     public static readonly Probe MemberChange = Racing("a membership change among concurrent calls");
     public static readonly Probe Members = Racing("the list of members after concurrent changes");
-    public static readonly Probe AtFollower = Racing("a change at a follower among concurrent calls", "not leader");
+    public static readonly Probe AtFollower =
+        Racing("a change at a follower among concurrent calls", ErrorTexts.NotLeader);
 
     public static readonly Probe CallWithoutPath =
         new("mutations-need-all-flags", "a mutating call without a sidecar path", "not configured") { IsExtra = true };

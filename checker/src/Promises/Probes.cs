@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
@@ -143,7 +144,8 @@ internal static class Probes
     public static readonly Probe ChangeCommand = new(Commands, "a command that changes keys");
     public static readonly Probe StatusCommand = new(Commands, "the status command");
     public static readonly Probe NodeIdCommand = new(Commands, "the probe-node-id command");
-    public static readonly Probe CommandAtFollower = new(Commands, "a command sent to a follower", "not leader");
+    public static readonly Probe CommandAtFollower =
+        new(Commands, "a command sent to a follower", ErrorTexts.NotLeader);
 
     public static readonly Probe StartupRotation = new("rotates-on-startup", "the rotation on startup");
 

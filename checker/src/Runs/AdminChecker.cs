@@ -3,6 +3,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
@@ -48,7 +49,7 @@ internal sealed class AdminChecker : IChecker
     private static bool IsRefusedOnItsMerits(RunEvent call, string fault) =>
         call.Data is AdminReplied { Result: AdminResult.Refused, Message: { } reason }
         && !IsUnimplemented(call)
-        && reason.Contains("not leader", StringComparison.OrdinalIgnoreCase) == (fault == "admin-misdirected");
+        && reason.Contains(ErrorTexts.NotLeader, StringComparison.OrdinalIgnoreCase) == (fault == "admin-misdirected");
 
     private static bool IsUnimplemented(RunEvent call) => call.Data is AdminReplied { Status: "Unimplemented" };
 

@@ -1,14 +1,14 @@
-using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>A node's failure to start because of invalid flags, regardless of its disk contents.</summary>
 /// <param name="Reason">The output line that reports the error.</param>
-internal sealed partial record FlagRejection(string Node, string Reason)
+internal sealed record FlagRejection(string Node, string Reason)
 {
-    /// <summary>Recognizes the errors of Go's flag package and the node's checks of how flags combine.</summary>
+    /// <summary>Returns null if the node ended for another reason.</summary>
     public static FlagRejection? Find(string node, NodeExit? exit) =>
-        exit?.Output.Append(exit.LastLine ?? "").FirstOrDefault(line => Pattern().IsMatch(line)) is { } reason
+        exit?.Output.Append(exit.LastLine ?? "").FirstOrDefault(LogLines.RejectedFlag.IsMatch) is { } reason
             ? new FlagRejection(node, reason)
             : null;
 
@@ -20,11 +20,4 @@ internal sealed partial record FlagRejection(string Node, string Reason)
         : new NodeFlagsException(
             $"{Node} rejected the command line that the suite generated ({Reason}): this suite does not support that "
             + "build");
-
-    [GeneratedRegex(
-        @"flag provided but not defined: -|flag needs an argument: -|bad flag syntax: |invalid (boolean )?value .*for (flag )?-\w"
-        + @"|\bflags? --\w+ (and --\w+ are mutually|requires|cannot be combined|must include|is required|local address)",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex Pattern();
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <summary>Parses the <c>name=value</c> and <c>name: value</c> fields in the admin CLI's output.</summary>
 internal static class CommandOutput
 {
-    private static readonly string[] Transient = ["not leader", "DeadlineExceeded", "deadline", "Unavailable"];
+    private static readonly string[] Transient = [ErrorTexts.NotLeader, "DeadlineExceeded", "deadline", "Unavailable"];
 
     /// <summary>
     /// Converts a failed or unparsable command to a probe result: inconclusive for transient errors, otherwise refused.

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -38,7 +39,7 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
         { Status: GrpcStatus.Unimplemented } => new(ProbeResult.Unsupported, error.Message),
         { Status: GrpcStatus.Unavailable } when error.Message.Contains("halt", StringComparison.Ordinal) =>
             new(ProbeResult.Accepted, error.Message),
-        _ when error.Message.Contains("transfer was rejected", StringComparison.Ordinal) =>
+        _ when error.Message.Contains(ErrorTexts.TransferRejected, StringComparison.Ordinal) =>
             new(ProbeResult.Refused, error.Message),
         _ when Refusal.IsUnanswered(error)
             || InconclusiveErrors.Any(word => error.Message.Contains(word, StringComparison.OrdinalIgnoreCase)) =>

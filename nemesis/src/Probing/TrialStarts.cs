@@ -122,7 +122,7 @@ internal sealed record TrialStarts : ProbeFault
             var kek = prober.Scene.Cluster.Kek;
             await prober.Target.RestoreAsync(backup, prober.Stop);
             var right = await StartAsync(WithVariable(kek));
-            if (right.Answer.Contains("no KEK source", StringComparison.Ordinal))
+            if (right.Answer.Contains(LogLines.NoKek, StringComparison.Ordinal))
             {
                 prober.RecordUnsupported(Probes.KekInEnvironment, $"the node ignores {Variables.Kek}");
                 return;

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -14,7 +15,8 @@ internal static class AdminWitness
     /// </summary>
     public static Witness LeaderReplied { get; } = Witness.Of(
         WitnessMoment.Injected,
-        trace => Observe(trace, reply => reply.Message?.Contains("not leader", StringComparison.OrdinalIgnoreCase) != true));
+        trace => Observe(trace, reply =>
+            reply.Message?.Contains(ErrorTexts.NotLeader, StringComparison.OrdinalIgnoreCase) != true));
 
     public static Witness FollowerReplied { get; } = Witness.Of(WitnessMoment.Injected, trace => Observe(trace, _ => true));
 

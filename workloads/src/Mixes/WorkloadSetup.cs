@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Redis;
@@ -63,7 +64,9 @@ internal sealed class WorkloadSetup(SetupContext context, Func<INode, IRedisClie
             await using var connection = connect(context.Node);
             var timeout = context.Timeout / (ProbeAttempts * 2);
             if (await connection.ExchangeAsync(command, timeout, cancellationToken) is RespExchange.Answered answered)
-                return answered.Reply is { IsError: true, Text: { } error } && RedisErrorTable.IsUnknownCommand(error) ? error : null;
+                return answered.Reply is { IsError: true, Text: { } error } && ErrorTexts.IsUnknownCommand(error)
+                    ? error
+                    : null;
         }
 
         return null;

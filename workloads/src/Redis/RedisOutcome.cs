@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 
@@ -31,18 +32,20 @@ internal sealed record RedisOutcome(OperationType Type, string? Error)
     };
 
     internal static bool IsBusy(RespExchange exchange) =>
-        exchange is RespExchange.Answered { Reply: { IsError: true, Text: { } text } } && RedisErrorTable.Busy.Matches(text);
+        exchange is RespExchange.Answered { Reply: { IsError: true, Text: { } text } }
+        && text.StartsWith(ErrorTexts.Busy, StringComparison.Ordinal);
 
     internal Completion Complete(OperationValue value) =>
         new(Type, value, Error) { Failure = Failure, FailsOnlyAtLeader = FailsOnlyAtLeader };
 
     private static RedisOutcome OfError(string text, RedisAccess access)
     {
-        var rule = RedisErrorTable.Find(text);
-        return new RedisOutcome(access == RedisAccess.Write ? rule.Write : rule.Read, text)
+        var effect = access == RedisAccess.Write ? ErrorTexts.FindEffect(text) : ErrorEffect.Refused;
+        var hasFailed = effect is ErrorEffect.Refused or ErrorEffect.AttemptRefused;
+        return new RedisOutcome(hasFailed ? OperationType.Fail : OperationType.Info, text)
         {
             Failure = Checker.Histories.Failure.NodeError,
-            FailsOnlyAtLeader = access == RedisAccess.Write && rule.CoversOneAttempt,
+            FailsOnlyAtLeader = effect == ErrorEffect.AttemptRefused,
         };
     }
 }

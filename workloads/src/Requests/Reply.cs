@@ -1,13 +1,13 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>A node's reply to one request, in raw and normalized form.</summary>
 /// <param name="Sent">The request with all placeholders filled.</param>
 /// <param name="Value">The reply with nondeterministic parts masked.</param>
-internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Value)
+internal sealed record Reply(Request Sent, JsonNode? Raw, JsonNode? Value)
 {
     /// <summary>The reason that no reply arrived, which ends the sequence, or null.</summary>
     public string? Loss { get; init; }
@@ -24,7 +24,7 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     /// <summary>Whether the reply is a failure that overload or contention can explain.</summary>
     public bool MayBeFromLoad =>
-        IsLost || IsTurnedAway || (IsError && Overload.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error])));
+        IsLost || IsTurnedAway || (IsError && ErrorWords.Overload.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error])));
 
     public bool IsError => Raw is JsonObject members && members.ContainsKey(ReplyJson.Error);
 
@@ -38,7 +38,7 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     public bool IsServerError => IsError && $"{Raw![ReplyJson.Status]}" is ['5', _, _] and not "501";
 
     /// <summary>Whether the error is a transient rejection due to contention or overload.</summary>
-    public bool IsTurnedAway => IsError && TransientErrors.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
+    public bool IsTurnedAway => IsError && ErrorWords.Contention.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
 
     /// <summary>Whether the request was never sent, for example because the node is down.</summary>
     public bool IsUnsent => IsError && Raw![ReplyJson.Error] switch
@@ -48,7 +48,7 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     };
 
     /// <summary>Whether the error says that the build lacks the operation, or a flag of its start.</summary>
-    public bool IsUnsupported => IsError && Unsupported.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
+    public bool IsUnsupported => IsError && ErrorWords.Unsupported.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
 
     public string Code => (Raw as JsonObject)?[ReplyJson.Error] switch
     {
@@ -57,22 +57,6 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     };
 
     public string Text => IsLost ? $"no answer: {Loss}" : ReplyJson.Format(Value);
-
-    [GeneratedRegex(@"\bBUSY\b|write conflict|txn locked|""SlowDown""", RegexOptions.None, 60_000)]
-    private static partial Regex TransientErrors { get; }
-
-    [GeneratedRegex(
-        "deadline|timed? ?out|cancel|leader|exhausted|retry|dropped|outcome ?unknown|fence unavailable",
-        RegexOptions.IgnoreCase,
-        60_000)]
-    private static partial Regex Overload { get; }
-
-    [GeneratedRegex(
-        @"\b(unsupported|unknown) command\b|UnknownOperationException|flag provided but not defined"
-            + @"|""(Unimplemented|NotImplemented|InvalidAction|unsupported operation)""",
-        RegexOptions.ExplicitCapture,
-        60_000)]
-    private static partial Regex Unsupported { get; }
 
     public static Reply CreateLost(Request sent, string reason) => new(sent, Raw: null, Value: null) { Loss = reason };
 

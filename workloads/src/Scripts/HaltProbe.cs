@@ -1,7 +1,7 @@
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
-using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
@@ -19,7 +19,7 @@ internal sealed class HaltProbe(
     /// </summary>
     private const int SilentPolls = 15;
 
-    private const int LogLines = 2000;
+    private const int TailLines = 2000;
 
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
 
@@ -34,7 +34,7 @@ internal sealed class HaltProbe(
     public static HaltProbe Create(INode node, (int Group, ulong Index) due = default) => new(
         node.GroupAdmins.Count,
         (group, stop) => new RaftAdmin(node.GroupAdmins[group]).StatusAsync(CallTimeout, stop),
-        stop => node.ReadLogTailAsync(LogLines, stop))
+        stop => node.ReadLogTailAsync(TailLines, stop))
     {
         // A leader may take long to reach a node again after its restart.
         Due = node.LastExit is null ? due : default,
@@ -85,7 +85,9 @@ internal sealed class HaltProbe(
         return found;
 
         async Task<Symptom?> ReadHaltAsync() =>
-            (await readLog(stop)).LastOrDefault(HaltWatch.IsFatal) is { } line ? new(line, IsLogged: true) : null;
+            (await readLog(stop)).LastOrDefault(LogLines.EngineStop.IsMatch) is { } line
+                ? new(line, IsLogged: true)
+                : null;
     }
 
     private sealed record Symptom(string Text, bool IsLogged = false);

@@ -1,6 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
-using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Runs.Requests;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
@@ -8,11 +7,11 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// <summary>A read's failure, as an outcome names it and as the node has worded it.</summary>
 internal sealed record ReadFailure(string Answer, string Error)
 {
-    public bool IsTimeout => Answer == StepContext.NoAnswer || LawfulErrors.Classify(Error) == ErrorMeaning.Timeout;
+    public bool IsTimeout => Answer == StepContext.NoAnswer || ErrorTexts.Classify(Error) == ErrorMeaning.Timeout;
 
     /// <summary>Whether a correct node can give this error for a while, as during an election.</summary>
     public bool MayPass => !IsTimeout && (LacksLeader
-        || Answer.StartsWith("503 ", StringComparison.Ordinal) || LawfulErrors.Classify(Error) is not null);
+        || Answer.StartsWith("503 ", StringComparison.Ordinal) || ErrorTexts.Classify(Error) is not null);
 
     /// <summary>Whether the cluster lost its leader meanwhile, which an error such as HTTP 500 does not say.</summary>
     public bool LacksLeader { get; init; }

@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
-using Elastickv.Jepsen.Harness.Runs.Recovery;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Proto;
 
@@ -123,7 +123,7 @@ internal sealed class ScriptedNode(INode node)
 
     /// <summary>Returns the first line in which the node has reported a halt since its start, or null.</summary>
     public async Task<string?> FindLoggedHaltAsync(CancellationToken stop) =>
-        _loggedHalt ?? (await ReadNewLinesAsync(stop)).FirstOrDefault(HaltWatch.IsFatal);
+        _loggedHalt ?? (await ReadNewLinesAsync(stop)).FirstOrDefault(LogLines.EngineStop.IsMatch);
 
     public async Task<bool> PingAsync(TimeSpan timeout, CancellationToken stop) =>
         Serves = Serves || await SendAsync([RespCommand.Of("PING")], timeout, stop) is not [];
@@ -142,7 +142,7 @@ internal sealed class ScriptedNode(INode node)
     public async Task<ImmutableArray<string>> TakeLogAsync(CancellationToken stop)
     {
         var lines = await ReadNewLinesAsync(stop);
-        _loggedHalt ??= IsInUse ? lines.FirstOrDefault(HaltWatch.IsFatal) : null;
+        _loggedHalt ??= IsInUse ? lines.FirstOrDefault(LogLines.EngineStop.IsMatch) : null;
 
         // Empty strings share one reference, so they cannot mark the position.
         _lastLine = lines.LastOrDefault(line => line is not "") ?? _lastLine;

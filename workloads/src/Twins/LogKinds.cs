@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
@@ -17,10 +18,6 @@ internal sealed partial class LogKinds
     /// <summary>The kinds of log line from the most recent cluster, separated by newlines.</summary>
     public string Latest => string.Join('\n', _latest);
 
-    /// <summary>Lines that depend on timing: the Raft library's, Pebble's, and those about absent peers.</summary>
-    [GeneratedRegex(@"^raft|\[JOB |outbound dispatch failed|attempt failed", RegexOptions.None, 60_000)]
-    private static partial Regex Noise { get; }
-
     [GeneratedRegex(@"\b(DEBUG|INFO|WARN|ERROR)\b", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Level { get; }
 
@@ -31,7 +28,7 @@ internal sealed partial class LogKinds
     public void Add(IEnumerable<string> lines)
     {
         var kinds = lines.Where(line => ErrorSignature.HasTimeStamp(line) || Level.IsMatch(line))
-            .Where(line => !Noise.IsMatch(line)).Select(Classify).Distinct(StringComparer.Ordinal);
+            .Where(line => !LogLines.Noise.IsMatch(line)).Select(Classify).Distinct(StringComparer.Ordinal);
         Count([.. kinds.Order(StringComparer.Ordinal)]);
     }
 

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
@@ -89,7 +90,7 @@ internal static partial class ErrorSignature
             prose += isAttribute ? 0 : 1;
         }
 
-        return new Clause(words, prose, text.Any(char.IsDigit), Stopping().IsMatch(text));
+        return new Clause(words, prose, text.Any(char.IsDigit), LogLines.Stopping.IsMatch(text));
     }
 
     private static bool IsPartOfValue(char letter) => char.IsDigit(letter) || char.IsControl(letter) || letter is '/' or '|';
@@ -117,9 +118,6 @@ internal static partial class ErrorSignature
 
     [GeneratedRegex(@"(;| — |\. ).*", Options, Timeout)]
     private static partial Regex Advice();
-
-    [GeneratedRegex(@"\bhalt(s|ing|ed)?\b|\bstopped\b|failed to (serve|start)|shutting down", Options, Timeout)]
-    private static partial Regex Stopping();
 
     private sealed record Clause(List<string> Words, int ProseWords, bool HasValues, bool IsAboutStopping)
     {

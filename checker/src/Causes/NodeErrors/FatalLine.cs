@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
@@ -28,25 +29,21 @@ internal static partial class FatalLine
         var beforeHelp = output.TakeWhile(line => !line.StartsWith("Usage of ", StringComparison.Ordinal)).ToList();
         if (exitCode == UsageCode && beforeHelp.Count < output.Length)
             return beforeHelp.LastOrDefault();
-        var serveError = output.LastOrDefault(line => line.Contains(" failed to serve: ", StringComparison.Ordinal));
+        var serveError = output.LastOrDefault(line => line.Contains(LogLines.ServeError, StringComparison.Ordinal));
         if (serveError is not null || exitCode != ExitCode)
             return serveError;
 
         // The process ends at once, so an error from before the previous second is one that it survived.
         var since = NodeLog.TimeOf(output[^1]) - TimeSpan.FromSeconds(1);
         var recent = output.Where(line => NodeLog.TimeOf(line) >= since).ToList();
-        var plain = recent.FindAll(line => !Background().IsMatch(line));
+        var plain = recent.FindAll(line => !LogLines.Background.IsMatch(line));
         if (plain.FindLast(Fatal().IsMatch) is { } fatal)
             return fatal;
-        return !Background().IsMatch(output[^1])
+        return !LogLines.Background.IsMatch(output[^1])
             ? null
             : plain.FindLast(line => line.Contains(": ", StringComparison.Ordinal))
-                ?? recent.FindLast(line => Background().Match(line).Groups["error"].Success);
+                ?? recent.FindLast(line => LogLines.Background.Match(line).Groups["error"].Success);
     }
-
-    /// <summary>Matches a routine log line from slog, the Raft library or Pebble.</summary>
-    [GeneratedRegex(@"^\S+ \S+ +((DEBUG|INFO|WARN|(?<error>ERROR)):? |\[JOB |Found \d+ WALs|- \d+: )", Options, Timeout)]
-    private static partial Regex Background();
 
     [GeneratedRegex(@" (fatal|FATAL)[ :]", Options, Timeout)]
     private static partial Regex Fatal();

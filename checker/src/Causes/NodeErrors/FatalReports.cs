@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
@@ -33,7 +34,7 @@ internal static partial class FatalReports
                 start = crash.Count == 0 ? number : start;
                 crash.Add(line);
             }
-            else if (Halt().IsMatch(line))
+            else if (LogLines.Halt.IsMatch(line))
             {
                 // A logged Go error brings its stack along, after an escaped line end.
                 yield return NodeError.Of(line) with { Text = line.Split("\\n", 2)[0], Line = number };
@@ -113,9 +114,6 @@ internal static partial class FatalReports
     /// </summary>
     [GeneratedRegex(@"^goroutine [1-9]\d* .*:$", Options, Timeout)]
     private static partial Regex Goroutine();
-
-    [GeneratedRegex(@"(?<![./])\bhalt(s|ing)?\b|shutting down due to error", Options, Timeout)]
-    private static partial Regex Halt();
 
     [GeneratedRegex(@"^\s+(\S+\.(go|s):\d+|at \S+\()", Options, Timeout)]
     private static partial Regex StackLine();

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
@@ -69,6 +70,5 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
         step.Count >= 2 && step.Items!.Value[..^1].All(word => word.Text is not null || word.IsNumber);
 
     private static bool IsUnsupported(OperationValue reply) => RedisReply.ErrorOf(reply) is { } error
-        && (error.StartsWith("ERR unsupported command", StringComparison.Ordinal)
-            || error.StartsWith("ERR unknown command", StringComparison.Ordinal));
+        && ErrorTexts.IsUnknownCommand(error);
 }

@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 

@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
-using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
@@ -32,12 +32,12 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
 
     public string Error => Attempt.Completion.Error ?? "";
 
-    public string Signature => field ??= ErrorSignature.Of(LawfulErrors.Unwrap(Error));
+    public string Signature => field ??= ErrorSignature.Of(ErrorTexts.Unwrap(Error));
 
     /// <summary>
     /// Checks whether a node's error concerns availability, rather than a rejected request, a decryption failure or a
     /// panic.
     /// </summary>
     public static bool IsAboutCluster(Operation failed) => failed is { Failure: Failure.NodeError, Error: { } error }
-        && !Rejections.IsRejection(error) && !DecryptionFailures.Matches(error) && !PanicText.IsIn(error);
+        && !ErrorWords.Rejection.IsMatch(error) && !DecryptionFailures.Matches(error) && !PanicText.IsIn(error);
 }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
@@ -18,8 +19,8 @@ internal static class Blockages
     private const int Seconds = 10, Moments = 3;
 
     /// <summary>
-    /// Returns the entries with blocked requests flagged. Their reason becomes <c>Unexplained</c>, unless the whole
-    /// streak was attributed to an overloaded machine.
+    /// Returns the entries with blocked requests flagged. Their reason becomes <c>Unexplained</c>, unless the streak
+    /// is too short without the failures that a starved machine explains.
     /// </summary>
     public static List<AccountEntry> Mark(List<AccountEntry> entries, RequestAccount account, RunRecord run)
     {
@@ -37,18 +38,30 @@ internal static class Blockages
             // An error that is accepted as a normal reply may be all that one command gets, but not all that every
             // write gets.
             .Concat(attempts.GroupBy(one => one.Request.Writes).SelectMany(access => FindStreaks(access, adopted)))
-            .Where(streak => Tolerance.CountBursts(streak) >= Moments && Measure(streak) >= Seconds * Second)
+            .Where(IsLong)
             .ToList();
         var suspected = blocked.SelectMany(streak => streak.Select(IndexOf)).ToHashSet();
 
-        // A heavy request can time out again and again on a starved machine, so timeouts alone prove nothing there.
-        var proven = blocked.Where(streak => streak.Exists(entry => entry.Reason != Reason.StarvedMachine))
+        // On a starved machine a heavy request can time out, or find every slot taken, again and again.
+        var proven = blocked.Where(streak => IsLong(streak.FindAll(entry => !IsStarved(entry, run))))
             .SelectMany(streak => streak.Select(IndexOf))
             .ToHashSet();
-        return entries.ConvertAll(entry => proven.Contains(IndexOf(entry))
-            ? entry with { Reason = Reason.Unexplained, Detail = "none got through", IsBlocked = true }
-            : entry with { IsBlocked = suspected.Contains(IndexOf(entry)) });
+        return entries.ConvertAll(entry => !suspected.Contains(IndexOf(entry)) ? entry : entry with
+        {
+            Reason = proven.Contains(IndexOf(entry)) ? Reason.Unexplained : Reason.StarvedMachine,
+            Detail = entry.Reason == Reason.StarvedMachine && !proven.Contains(IndexOf(entry))
+                ? entry.Detail
+                : "none got through",
+            IsBlocked = true,
+        });
     }
+
+    private static bool IsLong(List<AccountEntry> streak) =>
+        Tolerance.CountBursts(streak) >= Moments && Measure(streak) >= Seconds * Second;
+
+    private static bool IsStarved(AccountEntry entry, RunRecord run) => entry.Reason == Reason.StarvedMachine
+        || (entry.Meaning == ErrorMeaning.Busy
+            && Starvation.Find(run, entry.Attempt.Invocation.Time, entry.Time) is not null);
 
     /// <summary>
     /// Returns the nanoseconds during which any of these failed requests was in flight. Each request counts as lasting

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
@@ -13,7 +14,7 @@ internal static partial class ErrorPattern
     public static string Create(IEnumerable<string> errors)
     {
         var shapes = errors.Distinct(StringComparer.Ordinal)
-            .Select(error => LawfulErrors.Unwrap(error).Split(' ').Select(Escape).ToList())
+            .Select(error => ErrorTexts.Unwrap(error).Split(' ').Select(Escape).ToList())
             .GroupBy(words => words.Count, (_, alike) => Merge([.. alike]))
             .Take(MaxAlternatives);
         return string.Join('|', shapes.Select(shape => $"^{shape}$"));

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Resources;
 using Elastickv.Jepsen.Checker.Runs;
@@ -146,6 +147,23 @@ internal sealed class RequestAccountTests
             sketch.Call(4 * attempt, "n1", "write", "k", value: "1");
 
         return Judge(Fail(sketch.Run, TimedOut, _ => true, wait: 4) with { Load = LoadOf(1, cores) }).Verdict;
+    }
+
+    [TestCase("BUSY server overloaded", 12, 0.2, ExpectedResult = Verdict.Unknown)]
+    [TestCase("BUSY server overloaded", 12, 1.9, ExpectedResult = Verdict.Invalid)]
+    [TestCase(Conflict, 1, 0.2, ExpectedResult = Verdict.Unknown)]
+    [TestCase(Conflict, 12, 0.2, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_blockage_is_proven_only_by_what_starvation_cannot_explain(string error, int times, double cores)
+    {
+        var sketch = new RunSketch();
+        for (var attempt = 0; attempt < 8; attempt++)
+            sketch.Call(4 + (4 * (attempt / 2)), "n1", "write", "k", value: "1");
+        for (var attempt = 0; attempt < times; attempt++)
+            sketch.Call(20.5 + (0.85 * attempt), "n1", "write", "k", error, "1");
+
+        var run = Fail(sketch.Run, TimedOut, one => one.Error is null, wait: 4);
+
+        return Judge(run with { Load = LoadOf(1, cores) }).Verdict;
     }
 
     [Test]

@@ -10,7 +10,7 @@ internal sealed partial class ReferencesTests
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.Multiline;
 
     /// <summary>These files quote elastickv's messages, which cite its own design document.</summary>
-    private static readonly string[] Quoting = ["UpstreamErrorText.cs", "RedisErrorTable.cs"];
+    private static readonly string[] Quoting = ["UpstreamErrorText.cs", "ErrorTexts.cs"];
 
     private static readonly string[] SourceFolders =
     [

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;

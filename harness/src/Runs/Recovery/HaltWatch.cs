@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -19,7 +20,6 @@ internal sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeK
     /// </summary>
     private const int MaxFailedPolls = 6;
     private const int TailLines = 200;
-    private static readonly string[] FatalWords = ["halt", "engine shutting down", "engine stopped"];
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
@@ -37,7 +37,8 @@ internal sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeK
                 continue;
 
             // A lost host also closes the ports, so require a fatal line in the node's log.
-            if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(IsFatal) is not { } reason)
+            if ((await node.ReadLogTailAsync(TailLines, cancellationToken))
+                .LastOrDefault(LogLines.EngineStop.IsMatch) is not { } reason)
                 continue;
             if (closed < MaxFailedPolls)
             {
@@ -55,9 +56,6 @@ internal sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeK
             await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
         }
     }
-
-    internal static bool IsFatal(string line) =>
-        FatalWords.Any(words => line.Contains(words, StringComparison.OrdinalIgnoreCase));
 
     private async Task<bool> IsClosedAsync(INode node, CancellationToken cancellationToken)
     {

@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
-using Elastickv.Jepsen.Checker.Runs;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Verdicts;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Elastickv.Jepsen.Checker.Runs;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
 /// Recognizes errors in which a node failed to decrypt its own data. Only disk damage justifies them, so no list of

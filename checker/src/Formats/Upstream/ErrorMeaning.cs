@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Checker.Evidence;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
 /// The categories of error that a correct node can return. Each is legitimate only in certain situations.

@@ -1,9 +1,10 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Redis;
 
-internal sealed class RedisErrorTableTests
+internal sealed class RedisErrorReplyTests
 {
     [TestCase("NOTLEADER etcd raft engine is not leader", OperationType.Info)]
     [TestCase("NOTLEADER leader not found", OperationType.Info)]
@@ -35,21 +36,11 @@ internal sealed class RedisErrorTableTests
     [TestCase("WRONGTYPE Operation against a key holding the wrong kind of value", OperationType.Fail)]
     [TestCase("NOPROTO unsupported protocol version", OperationType.Fail)]
     [TestCase("NOSCRIPT No matching script", OperationType.Fail)]
-    public void Each_error_maps_to_the_expected_write_outcome(string error, OperationType expected) =>
-        Assert.That(RedisErrorTable.Find(error).Write, Is.EqualTo(expected));
-
-    [Test]
-    public void Any_error_fails_a_read()
+    public void An_error_gives_a_write_its_outcome_and_fails_a_read(string error, OperationType expected)
     {
-        foreach (var rule in RedisErrorTable.Rules.Add(RedisErrorTable.Unknown))
-            Assert.That(rule.Read, Is.EqualTo(OperationType.Fail), rule.Text);
-    }
+        var exchange = new RespExchange.Answered([RespReply.Error(Encoding.UTF8.GetBytes(error))]);
 
-    [Test]
-    public void No_rule_is_shadowed_by_an_earlier_one()
-    {
-        // A rule behind a wider one would never be reached.
-        foreach (var rule in RedisErrorTable.Rules.Where(rule => !rule.Text.StartsWith("ERR ", StringComparison.Ordinal)))
-            Assert.That(RedisErrorTable.Find(rule.Text), Is.SameAs(rule));
+        Assert.That(RedisOutcome.Of(exchange, RedisAccess.Write).Type, Is.EqualTo(expected));
+        Assert.That(RedisOutcome.Of(exchange, RedisAccess.Read).Type, Is.EqualTo(OperationType.Fail));
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Elastickv.Jepsen.Checker.Runs.Requests;
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
 /// Recognizes storage and cipher errors by Go package names and keywords. Kills, partitions and elections damage

@@ -1,0 +1,45 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Checker.Formats.Upstream;
+
+/// <summary>Sorts errors by their words, and so also those that <see cref="ErrorTexts"/> does not list.</summary>
+internal static partial class ErrorWords
+{
+    private const RegexOptions Options = RegexOptions.ExplicitCapture;
+    private const int Timeout = 60_000;
+
+    /// <summary>Matches AWS, gRPC and Redis errors that blame the request rather than the server.</summary>
+    [GeneratedRegex(
+        "^(?!Internal|ServiceUnavailable|SlowDown|Throttling|Unknown:|Aborted|FailedPrecondition|ResourceExhausted)"
+            + $@"(?!{ErrorTexts.OutcomeUnknownCode})[A-Z][\w.]*[a-z](: |$)"
+            + "|^(WRONGTYPE|NOAUTH|ERR (un(supported|known) command|syntax|wrong number|value is not|no such key))",
+        Options,
+        Timeout)]
+    public static partial Regex Rejection { get; }
+
+    /// <summary>Matches the rejections that a history can confirm. The name of the group says which it is.</summary>
+    [GeneratedRegex(
+        "^(?<command>ERR un(supported|known) command )|^(?<object>NoSuchKey: )|^(?<part>EntityTooSmall: )"
+            + "|^(?<receipt>(ReceiptHandleIsInvalid|InvalidReceiptHandle|MessageNotInflight): "
+            + "|InvalidParameterValue: The receipt handle has expired)|(?<deltas>delta scan truncated)",
+        Options,
+        Timeout)]
+    public static partial Regex CheckableRejection { get; }
+
+    /// <summary>Matches a refusal, in any protocol, that a later try may not get.</summary>
+    [GeneratedRegex(@"\bBUSY\b|write conflict|txn locked|""SlowDown""", Options, Timeout)]
+    public static partial Regex Contention { get; }
+
+    [GeneratedRegex(
+        "deadline|timed? ?out|cancel|leader|exhausted|retry|dropped|outcome ?unknown|fence unavailable",
+        RegexOptions.IgnoreCase,
+        Timeout)]
+    public static partial Regex Overload { get; }
+
+    [GeneratedRegex(
+        @"\b(unsupported|unknown) command\b|UnknownOperationException|flag provided but not defined"
+            + @"|""(Unimplemented|NotImplemented|InvalidAction|unsupported operation)""",
+        Options,
+        Timeout)]
+    public static partial Regex Unsupported { get; }
+}
