@@ -4,6 +4,7 @@ using Elastickv.Node.Raft;
 using Elastickv.Node.Replicated;
 using Elastickv.Node.StateMachine.Entries;
 using Elastickv.Node.StateMachine.Rollout;
+using Elastickv.Node.StateMachine.Upstream;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rows;
 
@@ -24,6 +25,9 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
 
     /// <summary>A decorator for the function that applies each payload.</summary>
     internal Func<PayloadApplier, PayloadApplier> Wrap { get; init; } = apply => apply;
+
+    /// <summary>Null unless the store has upstream's format.</summary>
+    internal OwnRows? OwnRows { get; } = store.Rows.Keys == KeyFormat.Upstream ? new(store) : null;
 
     public ulong AppliedIndex { get; private set; } = store.Rows.AppliedIndex;
 
@@ -46,7 +50,9 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         {
             if (entries[i].Index != AppliedIndex + (ulong)i + 1)
                 throw new InvalidDataException($"entry {entries[i].Index} does not follow {AppliedIndex + (ulong)i}");
-            if (entries[i].Type == EntryType.Normal && !entries[i].Data.IsEmpty)
+            if (entries[i].Type != EntryType.Normal)
+                OwnRows?.RecordConfiguration(batch, entries[i].Index, LastCommitTimestamp);
+            else if (!entries[i].Data.IsEmpty)
                 replies[i] = _apply(entries[i].Index, Open(entries[i]), batch);
         }
 
@@ -97,6 +103,13 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
                 return Execute(Request.Parser.ParseFrom(body), batch);
             case Opcode.Batch when RowTransactions.IsRowBatch(body):
                 return RowRequests.Parser.ParseFrom(body).Requests.Select(request => Execute(request, batch)).ToArray();
+            case Opcode.Batch when OwnRows is not null && ListAttempt.FindPush(body) is { } push:
+                OwnRows.Record(
+                    batch, ListAttempt.Of(push) ?? throw new InvalidDataException($"entry {index}: no push"));
+                return Execute(push, batch);
+            case Opcode.CollectFences or Opcode.CollectDecisions or Opcode.ActivateAttempts when OwnRows is not null:
+                OwnRows.Apply(index, payload, batch);
+                return null;
             case Opcode.Batch:
                 return Batch.Parser.ParseFrom(body).Requests.Select(request => Execute(request, batch)).ToArray();
             case Opcode.HlcLease when payload.Length == CeilingSize:

@@ -8,13 +8,16 @@ namespace Elastickv.Node.Consensus.Loop;
 /// <summary>The thread-safe facade of a Raft group. Posts calls to the group's loop and awaits their results.</summary>
 internal sealed class RaftGroup(Inbox<LoopInput> inbox, StatusBoard status, LeaderLease lease, Members members, RaftCounters counters, TimeProvider time) : IConsensus, IPeerReceiver
 {
+    /// <summary>Turns a payload into the one that is logged.</summary>
+    public Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> Amend { get; init; } = payload => payload;
+
     public GroupStatus Status => status.Current;
 
     public bool HoldsLease => lease.IsHeld(time.GetTimestamp());
 
     public async Task<Applied> ProposeAsync(ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
     {
-        var proposal = new PendingProposal(payload, kind, leadTerm);
+        var proposal = new PendingProposal(Amend(payload), kind, leadTerm);
         await using var abandon = cancellationToken.UnsafeRegister(_ => proposal.Abandon(cancellationToken), null);
         Post(new LoopInput.Propose(proposal), proposal.Fail);
         try

@@ -2,6 +2,8 @@ using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Snapshots;
+using Elastickv.Node.StateMachine.Upstream;
+using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Hosting.Startup;
@@ -35,6 +37,17 @@ internal static class RowRecovery
         // Upstream locks this file while it opens or replaces the store.
         if (options.KeyFormat == KeyFormat.Upstream && !File.Exists(rowDirectory + ".restore.lock"))
             File.WriteAllBytes(rowDirectory + ".restore.lock", []);
+    }
+
+    /// <summary>Refuses, as upstream does, a store that knows a membership which the log does not have.</summary>
+    public static void RequireWithinLog(MvccStore store, ulong lastIndex, NodeOptions options)
+    {
+        if (store.Rows.AppliedIndex > lastIndex && OwnRows.ReadConfigurationIndex(store) > lastIndex)
+        {
+            throw new RefusalException(
+                $"failed to start raft group {options.GroupId}: verify recovered namespace configuration: FSM "
+                + "configuration exceeds recovered applied index");
+        }
     }
 
     /// <returns>The clock ceiling of the newest snapshot, 0 if there is none.</returns>

@@ -13,4 +13,9 @@ public enum Opcode
     /// <summary>0x06 and 0x07 belong to the encryption range; a node that does not know them must halt.</summary>
     ReservedEncryption6 = 0x06,
     ReservedEncryption7 = 0x07,
+
+    /// <summary>These three exist only in the upstream profile.</summary>
+    CollectFences = 0x46,
+    CollectDecisions = 0x56,
+    ActivateAttempts = 0x66,
 }

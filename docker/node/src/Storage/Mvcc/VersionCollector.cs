@@ -19,6 +19,8 @@ internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimePr
 
     private static ReadOnlySpan<byte> MarkRow => "_meta_min_retained_ts"u8;
 
+    private static ReadOnlySpan<byte> PendingRow => "_meta_pending_min_retained_ts"u8;
+
     /// <summary>Collects one batch of old versions if a pass is due or running. No store batch may be open.</summary>
     public void Step()
     {
@@ -30,12 +32,18 @@ internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimePr
         var scan = new OldVersions(mark);
         rows.Scan(rows.Keys.Encode(_next), [], ref scan);
         _next = scan.Next;
-        if (scan.Hidden.Count == 0)
+        if (scan.Hidden.Count == 0 && (_next is not null || rows.Get(PendingRow) is null))
             return;
         using var batch = rows.BeginBatch();
         foreach (var key in scan.Hidden)
             batch.Delete(key);
         MetaRows.Write(batch, MarkRow, mark);
+
+        // Upstream notes where a pass will go on: LE8 mark ‖ LE4 length ‖ stored key.
+        if (rows.Keys == KeyFormat.Upstream && rows.Keys.Encode(_next) is [_, ..] next)
+            batch.Put(PendingRow, [.. batch.Get(MarkRow)!, .. BitConverter.GetBytes(next.Length), .. next]);
+        else
+            batch.Delete(PendingRow);
         batch.Commit();
     }
 

@@ -13,10 +13,11 @@ internal sealed class MvccFixture : IDisposable
 
     private readonly TemporaryDirectory _directory = new();
 
-    public MvccFixture(bool compress = false, bool withCipher = true)
+    public MvccFixture(bool compress = false, bool withCipher = true, KeyFormat format = KeyFormat.Plain)
     {
         Keys.Set(KeyId, [.. Enumerable.Range(1, 32).Select(value => (byte)value)]);
-        Sealer = new ValueSealer(Keys, compress);
+        Sealer = new ValueSealer(Keys, compress) { StoredKey = key => format.Encode(key) };
+        FormatMarker.Ensure(_directory.Path, format);
         Rows = RowStore.Open(_directory.Path);
         Store = new MvccStore(Rows, withCipher ? Sealer : null);
     }
