@@ -124,7 +124,10 @@ public sealed class NodeHost : IAsyncDisposable
             _metrics = MetricsServer.At(
                 options.MetricsAddress,
                 options.MetricsToken,
-                new NodeMetrics(Consensus, _groups[0].Counters, seams.Admin.Measuring(view), metrics));
+                new NodeMetrics(Consensus, _groups[0].Counters, seams.Admin.Measuring(view), metrics)
+                {
+                    OmitsZeroFailures = options.Profile == NodeProfile.Upstream,
+                });
     }
 
     /// <summary>The default group's raw row store.</summary>

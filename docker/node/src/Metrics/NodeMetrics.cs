@@ -13,6 +13,9 @@ public sealed class NodeMetrics(IConsensus consensus, RaftCounters raft, IEncryp
 {
     private static readonly string[] Roles = ["follower", "candidate", "leader", "learner", "shutdown"];
 
+    /// <summary>Whether failed decryptions are listed only once they occur, as by upstream.</summary>
+    internal bool OmitsZeroFailures { get; init; }
+
     public string Render()
     {
         var text = new MetricsText();
@@ -103,11 +106,14 @@ public sealed class NodeMetrics(IConsensus consensus, RaftCounters raft, IEncryp
             text.Sample("elastickv_encryption_local_epoch", key.LocalEpoch, ("key_id", $"{id}"));
     }
 
-    private static void AddCounters(MetricsText text, EncryptionCounters counters)
+    private void AddCounters(MetricsText text, EncryptionCounters counters)
     {
-        text.Series("elastickv_encryption_decrypt_failures_total", "counter", "Values that did not open, by reason.");
-        foreach ((string reason, long count) in counters.DecryptFailures)
-            text.Sample("elastickv_encryption_decrypt_failures_total", count, ("reason", reason));
+        const string Failures = "elastickv_encryption_decrypt_failures_total";
+        var failures = counters.DecryptFailures.Where(one => one.Value > 0 || !OmitsZeroFailures).ToList();
+        if (failures.Count > 0 || !OmitsZeroFailures)
+            text.Series(Failures, "counter", "Values that did not open, by reason.");
+        foreach ((string reason, long count) in failures)
+            text.Sample(Failures, count, ("reason", reason));
         text.Series("elastickv_encryption_writes_per_dek", "gauge", "Nonces given by this process under each active key.");
         foreach ((uint id, ulong count) in counters.WritesPerKey)
             text.Sample("elastickv_encryption_writes_per_dek", count, ("key_id", $"{id}"));

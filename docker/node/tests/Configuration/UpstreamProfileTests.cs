@@ -45,6 +45,18 @@ public sealed class UpstreamProfileTests
     }
 
     [Test]
+    public void The_defaults_are_rare_snapshots_and_no_splits()
+    {
+        Assert.That((Read([]).Tuning.SnapshotCount, Read([]).AllowsSplits), Is.EqualTo((100_000UL, false)));
+        Assert.That(Read(["--adminInsecureNoAuth"]).AllowsSplits, Is.True);
+    }
+
+    [Test]
+    public void A_migration_token_is_refused_without_TLS() => Assert.That(
+        () => Read(["--splitMigrationTokenFile=token"]),
+        Throws.TypeOf<RefusalException>().With.Message.Contains("requires gRPC TLS"));
+
+    [Test]
     public void An_unknown_profile_is_refused() => Assert.That(
         () => NodeOptionsReader.Read(["--raftId", "n1"], name => name == NodeProfiles.Variable ? "real" : null),
         Throws.TypeOf<RefusalException>().With.Message.Contains("use reference or upstream"));

@@ -62,6 +62,33 @@ public sealed class UpstreamJoinTests
     }
 
     [Test]
+    public async Task An_absent_node_is_neither_added_nor_promoted_and_only_a_newcomer_gets_a_snapshot()
+    {
+        await using var cluster = new TestCluster(1, joiners: 1) { Adjust = Recordings.AsUpstream };
+        await cluster.StartAllAsync();
+        using var members = new MembershipClient(cluster);
+        var refused = Throws.TypeOf<RpcException>().With.Message.EqualTo(
+            $"probe transaction attempt capability peer {cluster.Address(1)}: rpc error: code = Unavailable desc = "
+            + $"connection error: desc = \"transport: Error while dialing: dial tcp {cluster.Address(1)}: connect: "
+            + "connection refused\"");
+
+        await Assert.ThatAsync(() => members.AddLearnerAsync(1), refused);
+        await Assert.ThatAsync(() => members.AddVoterAsync(1), refused);
+        await cluster.StartAsync(1);
+        var added = await members.AddLearnerAsync(1);
+        await cluster.AppliedEverywhereAsync((await cluster.SetAsync("k", "v")).Index);
+        var snapshot = cluster[0].Consensus.Status.LastSnapshotIndex;
+        await cluster.StopAsync(1);
+        await Assert.ThatAsync(
+            () => members.PromoteAsync(1, added),
+            Throws.TypeOf<RpcException>().With.Message.StartsWith("probe transaction attempt capability peer"));
+        await members.RemoveAsync(1);
+
+        Assert.That(snapshot, Is.AtLeast(added));
+        Assert.That(cluster[0].Consensus.Status.LastSnapshotIndex, Is.EqualTo(snapshot));
+    }
+
+    [Test]
     public async Task Wiped_member_gets_the_keys_and_an_unused_epoch()
     {
         await using var cluster = await RolledOutAsync();
@@ -151,7 +178,13 @@ public sealed class UpstreamJoinTests
         var id = NodeIdentity.Of("n1").FullId;
         Assert.That(
             capability,
-            Is.EqualTo(new CapabilityReport { EncryptionCapable = true, SidecarPresent = true, FullNodeId = id }));
+            Is.EqualTo(new CapabilityReport
+            {
+                EncryptionCapable = true,
+                SidecarPresent = true,
+                FullNodeId = id,
+                StorageEnvelopeV2Capable = true,
+            }));
         Assert.That((state.PurposesById.Count, state.StorageEnvelopeCutoverIndex, state.ActiveStorageId),
             Is.EqualTo((0, 0UL, 1U)));
         Assert.That(refusal!.Code, Is.EqualTo(RpcCode.Unimplemented));

@@ -1,6 +1,9 @@
+using System.Text;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Redis;
 using Elastickv.Node.Redis.Dialects;
+using Elastickv.Node.Redis.Protocol;
+using Elastickv.Node.Redis.Requests;
 using Elastickv.Node.Tests.Hosting.Clusters;
 
 namespace Elastickv.Node.Tests.Redis.Dialects;
@@ -87,23 +90,73 @@ public sealed class UpstreamRedisDialectTests
     }
 
     [Test]
-    public async Task Xread_without_block_waits_for_an_entry()
+    public async Task Xread_without_block_does_not_wait()
+    {
+        await using var fixture = new ServerFixture();
+        using RawClient client = await ServerFixture.ConnectAsync(
+            fixture.Start(fixture.Group.Member("n1"), ServerFixture.Upstream()));
+
+        Assert.That(await client.CallAsync("XREAD", "STREAMS", "s", "0"), Is.EqualTo("$-1"));
+    }
+
+    [TestCase(true, "-ERR operation outcome unknown")]
+    [TestCase(false, "-NOTLEADER leader unavailable")]
+    public async Task A_lost_leadership_has_a_fixed_text_through_a_follower(bool mayHaveHappened, string error)
     {
         await using var fixture = new ServerFixture();
         FakeConsensus leader = fixture.Group.Member("n1");
-        RedisServer server = fixture.Start(leader, ServerFixture.Upstream());
-        using RawClient client = await ServerFixture.ConnectAsync(server);
-        using RawClient other = await ServerFixture.ConnectAsync(server);
+        int proposals = 0;
+        leader.BeforeApply = _ => throw new NotLeaderException($"attempt {++proposals}", mayHaveHappened);
+        string address = $"{fixture.Start(leader, ServerFixture.Upstream()).LocalEndPoint}";
+        using RawClient client = await ServerFixture.ConnectAsync(
+            fixture.StartFollower(fixture.Group.Member("n2"), "n1", address, ServerFixture.Upstream()));
 
-        Task<string> waiting = client.CallAsync("XREAD", "STREAMS", "s", "0");
-        await TestCluster.UntilAsync(() => leader.Fences >= 2, "second attempt");
-        await other.CallAsync("XADD", "s", "1-0", "f", "v");
-
-        Assert.That(await waiting, Is.EqualTo("*1 *2 $1 s *1 *2 $3 1-0 *2 $1 f $1 v"));
+        Assert.That(await client.CallAsync("SET", "k", "v"), Is.EqualTo(error));
+        Assert.That(await ExecAsync(client, "SET k v", "GET k"), Is.EqualTo(error));
+        Assert.That(proposals, Is.EqualTo(2), "the follower does not retry");
     }
 
     [Test]
-    public async Task Without_defects_a_follower_scans_and_reads_streams()
+    public async Task A_read_without_a_quorum_has_no_fence()
+    {
+        await using var fixture = new ServerFixture();
+        FakeConsensus leader = fixture.Group.Member("n1");
+        leader.Fence = _ => throw new OperationCanceledException();
+        using RawClient client = await ServerFixture.ConnectAsync(fixture.Start(leader, ServerFixture.Upstream()));
+
+        Assert.That(await client.CallAsync("GET", "k"), Is.EqualTo("-ERR read fence unavailable"));
+    }
+
+    /// <param name="apart">The first letters of the keys that the second group holds.</param>
+    [TestCase("SET r1 v", "r", true)]
+    [TestCase("HSET r1 f v", "r", true)]
+    [TestCase("RPUSH r1 v", "r", true)]
+    [TestCase("XADD r1 * f v", "r", true)]
+    [TestCase("GET a; GET r1", "r", true)]
+    [TestCase("GET a; DEL b r1", "r", true)]
+    [TestCase("SET a v", "dr", true)]
+    [TestCase("SET a v; RPUSH b v", "r", false)]
+    [TestCase("HSET a f v", "dr", false)]
+    [TestCase("GET r1", "r", false)]
+    [TestCase("SADD r1 m", "r", false)]
+    [TestCase("SETEX r1 9 v", "r", false)]
+    [TestCase("EVAL script 2 a r1", "r", false)]
+    public void A_snapshot_over_several_groups_is_refused(string request, string apart, bool isRefused)
+    {
+        Arguments[] commands = [.. request.Split("; ")
+            .Select(command => command.Split(' ').Select(word => Encoding.ASCII.GetBytes(word).AsMemory()))
+            .Select(words => new Arguments([.. words], words.Count()))];
+
+        string? error = new UpstreamRedisDialect().FindGroupError(
+            new RoutedRequest(commands, IsMulti: commands.Length > 1, Read: null, IsForwarded: false),
+            key => apart.Contains((char)key[0], StringComparison.Ordinal) ? 2UL : 1UL);
+
+        Assert.That(
+            error, Is.EqualTo(isRefused ? "cross-group snapshot requires readWatermarkAdvance on every peer" : null));
+    }
+
+    [Test]
+    public async Task A_follower_scans_and_reads_streams()
     {
         await using var fixture = new ServerFixture();
         string address = $"{fixture.Start(fixture.Group.Member("n1"), ServerFixture.Upstream()).LocalEndPoint}";
