@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.IO.Compression;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -26,6 +28,23 @@ internal sealed class LifeBugsTests
 
     private static ImmutableArray<KnownIssue> Shipped => KnownIssueFile.ShippedIssues;
 
+    /// <summary>A leader that had just been cut off accepted a call in one trial of two pull requests.</summary>
+    [Test]
+    public void Every_repeatable_violation_of_1b8cafce2_has_an_open_bug()
+    {
+        using var packed = typeof(LifeBugsTests).Assembly.GetManifestResourceStream("violations-1b8cafce2.tsv.gz")!;
+        using var text = new StreamReader(new GZipStream(packed, CompressionMode.Decompress));
+        var all = text.ReadToEnd().Split('\n').Select(line => line.Split('\t')).ToList();
+        var open = Shipped.RemoveAll(issue => issue.IsFixed);
+
+        Assert.That(all, Has.Count.GreaterThan(100));
+        Assert.That(
+            all.Where(one => one[1] != LifeViolations.Unconfirmed)
+                .Where(one => LifeBugs.Find(open, Life.Parse(one[0]), one[1]) is null)
+                .Select(one => string.Join(": ", one)),
+            Is.Empty);
+    }
+
     [Test]
     public void Every_violation_of_the_real_node_is_attributed()
     {
@@ -49,7 +68,7 @@ internal sealed class LifeBugsTests
     [TestCase("lone, write, delete store", "U-24")]
     [TestCase($"{Sealed}, old store @2, retry", "U-118 U-24")]
     [TestCase("pair, restart, bootstrap, enable-storage, enable-raft, delete sidecar+store", "U-119")]
-    [TestCase("pair, restart, bootstrap, enable-storage, snapshot, restart, old sidecar+store+log @3", "U-27")]
+    [TestCase("pair, restart, bootstrap, enable-storage, snapshot, restart raised, old sidecar+store+log @3", "U-27")]
     [TestCase("lone, write, restart wrong-groups", "U-120")]
     public void A_recorded_life_names_its_bugs(string life, string ids) => Assert.That(
         RecordedLives.All[life][LifeOutcome.Violations].Select(

@@ -24,15 +24,12 @@ internal sealed class PlantedDataTests
     [TestCase("missing", ExpectedResult = new int[0])]
     public int[] A_registry_row_replaces_the_nodes_own(string how)
     {
-        Assert.That(ListEpochs(RealStore.State), Is.EqualTo([0]));
+        var own = RealStore.Decode(RealStore.State).Registry.First(row => row.KeyId == 3);
 
-        return ListEpochs(Apply(PlantedData.ParseRegistry("storage", "n1", how)!));
+        var state = Apply(PlantedData.ParseRegistry("storage", DecodedDisk.NameNode(own.Node), how)!);
 
-        static int[] ListEpochs(LifeState state) =>
-        [
-            .. RealStore.Decode(state).Registry.Where(row => row.KeyId == 3 && DecodedDisk.NameNode(row.Node) == "n1")
-                .Select(row => (int)row.LastSeen),
-        ];
+        var rows = RealStore.Decode(state).Registry.Where(row => (row.KeyId, row.Node) == (own.KeyId, own.Node));
+        return [.. rows.Select(row => (int)row.LastSeen)];
     }
 
     [Test]

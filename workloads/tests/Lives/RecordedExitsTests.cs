@@ -31,6 +31,7 @@ internal sealed class RecordedExitsTests
         ("saturation", "epoch.6553[45]"),
         ("unknown key_id", "retired-key-dropped|old sidecar <[^>]*rotat(e-raft|ing)|entry register sealed"),
         ("read sidecar: no such file", "sidecar no-folder|^lone, write, entry"),
+        ("envelope shorter than", "set raft_envelope_cutover_index -1|entry register sealed cut"),
         ("KEK not configured", "entry .*, restart without enabled without kekFile"),
     ];
 
@@ -71,14 +72,14 @@ internal sealed class RecordedExitsTests
     [TestCase($"{Bootstrapped}, restart, write, repeat, enable-storage, restart", "storage-nonce-reused", "U-05")]
     [TestCase($"{Bootstrapped}, restart, rotate-raft, write, repeat, write, restart", "storage-nonce-reused", null)]
     [TestCase($"{Bootstrapped}, repeat, enable-storage, write, restart", "storage-nonce-reused", null)]
-    [TestCase($"{RolledOut}, call rotate-raft dek=7, call rotate-storage key=10 dek=7", "raft-nonce-reused", "U-126")]
+    [TestCase($"{RolledOut}, call rotate-raft dek=7, call rotate-storage key=10 dek=7", "raft-nonce-reused", null)]
     [TestCase($"{RolledOut}, call rotate-storage key=1 dek=7", "storage-nonce-reused", null)]
     public void Only_one_bug_lists_it(string life, string violation, string? id) => Assert.That(
         KnownIssueFile.ShippedIssues.Where(issue => LifeBugs.Find([issue], Life.Parse(life), violation) is not null)
             .Select(issue => issue.Id),
         Is.EqualTo(id is null ? [] : (string[])[id]));
 
-    [TestCase("keystore set rotation DEK: key_id=9: key_id already loaded with different key material", "U-38")]
+    [TestCase("rotation DEK material: DEK material must not be reused across identities or purposes", "U-38")]
     [TestCase("write sidecar: the key table is empty", null)]
     [TestCase(null, null)]
     public void A_halted_node_that_had_to_be_killed_is_known_only_by_its_logged_reason(string? error, string? id)

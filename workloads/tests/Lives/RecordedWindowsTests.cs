@@ -48,9 +48,10 @@ internal sealed class RecordedWindowsTests
         where step.Step is "released" or "restarted"
         let life = step.Step == "released" ? Rows[one.Key].Life.Parent! : Rows[one.Key].Life
         from violation in Describe(step.Outcome).Complete(life)[LifeOutcome.Violations]
-        group life by LifeBugs.Find(KnownIssueFile.ShippedIssues, life, violation)?.Id ?? violation into same
+        group life by LifeBugs.Find(KnownIssueFile.ShippedIssues, life, violation)?.Id ?? "none" into same
         select (same.Key, same.Count()),
-        Is.EquivalentTo([("U-04", 1), ("U-09", 3), ("U-10", 2), ("U-38", 2), ("U-132", 8)]));
+        Is.EquivalentTo([("U-09", 3), ("U-10", 2), ("U-132", 8), ("none", 3)]),
+        "three exits have texts that 1b8cafce2 lacks");
 
     [TestCase("VB, hold append expiring enable-raft send rotate-raft, restart", LifeViolations.ClearEntry)]
     [TestCase("VBS, hold append unregistered enable-raft, restart", LifeViolations.ClearEntry)]

@@ -13,7 +13,7 @@ internal sealed class LifeObserverTests
     [Test]
     public void Encrypted_rows_that_the_life_has_not_written_are_left_out_since_timers_add_some()
     {
-        Assert.That(Disk.Rows.Select(row => row.Seal), Has.Some.StartWith("key 3"));
+        Assert.That(Disk.Rows.Select(row => row.Seal), Has.Some.StartWith("key 1"));
         Assert.That(ListRows(RealStore.State), Is.EqualTo(["another row: cleartext"]));
     }
 
