@@ -14,7 +14,7 @@ internal sealed record Pause : NodeFault
         Group = FaultGroup.Process,
         Summary = "Pauses a node (SIGSTOP); a leader at least until another is elected. It must not serve stale reads.",
         Traits = FaultTraits.Pauses,
-        Proof = new("lease-from-receipt"),
+        Proof = new("lease-in-wrong-units"),
     };
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Paused, RaftWitness.OtherLeaderElected];

@@ -20,7 +20,7 @@ using Elastickv.Node.Defects.Snapshots;
 using Elastickv.Node.Defects.Start;
 using Elastickv.Node.Defects.Unscripted;
 using Elastickv.Node.Defects.Upstream;
-using Elastickv.Node.Defects.Upstream.Clients;
+using Elastickv.Node.Defects.Upstream.Restarts;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Points;
 using Elastickv.Node.Seams;
@@ -166,13 +166,30 @@ internal static class DefectCatalogue
         new KekKeptOnDisk(),
         new KeyServiceFailsOpen(),
         new RawForwardUnchecked(),
+        new FirstSnapshotForgotten(),
+        new SnapshotSuccessUnreported(),
+        new SubscriberPanic(),
+        new RenameToItselfDeletes(),
+        new RequestTokenIgnored(),
+        new PartitionsUncounted(),
+        new FollowerScanRefused(),
         new MemoryLeak(),
         new TaskLeak(),
         new DescriptorLeak(),
         new CutoverStalls(),
         .. PromiseDefects.All,
-        .. UpstreamClientDefects.All.Concat(UpstreamNodeDefects.All)
-            .OrderBy(defect => defect.Id, StringComparer.Ordinal),
+        .. UpstreamNodeDefects.All.OrderBy(defect => defect.Id, StringComparer.Ordinal),
+    ];
+
+    /// <summary>Defects that no scenario finds: a life, a swarm plan, a benchmark or a kill at a point does.</summary>
+    public static ImmutableArray<Plantable> Unlisted { get; } =
+    [
+        new SlowWrites(),
+        new GroupAheadOfKeys(),
+        new UnknownCommitAborted(),
+        new TemporaryStoreKept(),
+        new RotationLiftsEpochGuards(),
+        .. UpstreamNodeDefects.Past,
     ];
 
     /// <summary>Returns the node's replaceable components with the named defects planted.</summary>
@@ -201,11 +218,9 @@ internal static class DefectCatalogue
             .. All.Where(defect => defect.Name == name || IsUpstreamBug(defect, name)),
             .. UpstreamNodeDefects.WithoutScenario.Where(defect =>
                 name == AllOfUpstream || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
-            .. UpstreamNodeDefects.Past.Concat(UpstreamNodeDefects.HarmfulFixes).Where(defect => defect.Name == name),
             .. UpstreamNodeDefects.AtPoints.Where(defect => (name == AllOfUpstream && EmbeddedTable.Exists)
                 || defect.Name.Equals(name, StringComparison.OrdinalIgnoreCase)),
-            .. unscripted.Concat<Plantable>([new SlowWrites(), new GroupAheadOfKeys(), new UnknownCommitAborted()])
-                .Where(defect => defect.Name == name),
+            .. Unlisted.Concat(unscripted).Where(defect => defect.Name == name),
         ];
         return found.Count > 0 ? found : throw new UsageException(
             $"unknown defect \"{name}\"; expected {AllOfUpstream}, a U-number, or one of "

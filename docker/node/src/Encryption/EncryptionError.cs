@@ -38,7 +38,6 @@ public enum EncryptionError
     SidecarActivePurposeMismatch,
     SidecarPresentWithoutFlag,
     SidecarBehindRaftLog,
-    LogCompactedPastSidecar,
     RaftScope,
     EncryptedDataWithoutFlag,
     BackupMissingSidecar,

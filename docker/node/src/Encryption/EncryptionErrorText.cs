@@ -58,8 +58,6 @@ public static class EncryptionErrorText
         SidecarBehindRaftLog =>
             "encryption: sidecar raft_applied_index is behind the persisted applied index and the gap covers an encryption-relevant entry; " +
             "refusing to start (run encryption resync-sidecar)",
-        LogCompactedPastSidecar =>
-            "encryption: the raft log is compacted past the sidecar's raft_applied_index; refusing to start (run encryption resync-sidecar)",
         RaftScope => "encryption: raft envelope cutover is active but this node has no active raft DEK; refusing to start",
         EncryptedDataWithoutFlag =>
             "encryption: data directory holds encrypted state but --encryption-enabled is not set; refusing to start to avoid a silent downgrade",

@@ -111,11 +111,6 @@ internal static class UpstreamErrorText
             $"{Guard}local_epoch rollback after raft replay: sidecar local_epoch={stale.Epoch} <= registry "
             + $"last_seen_local_epoch={stale.Registered} (full_node_id=0x{stale.Node:x} dek_id={stale.KeyId}) after "
             + $"raft replay; startup bump must advance beyond every replayed registration: {EpochRollback}",
-        ErrorFacts.Gap gap when error.Error == LogCompactedPastSidecar =>
-            $"{Guard}sidecar=\"{sidecar}\" default_group=1: encryption: scan raft entries ({gap.Sidecar}, "
-            + $"{gap.Applied}] for encryption-relevant opcodes: encryption scanner: read raft entries "
-            + $"[{gap.Sidecar + 1}, {gap.Applied + 1}) from MemoryStorage: requested index is unavailable due to "
-            + "compaction",
         ErrorFacts.Gap gap =>
             $"{Guard}sidecar=\"{sidecar}\" default_group=1: sidecar_applied_index={gap.Sidecar} "
             + $"engine_applied_index={gap.Applied} gap_covers_encryption_relevant_entry: {SidecarBehind}",

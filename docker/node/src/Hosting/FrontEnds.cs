@@ -29,8 +29,7 @@ internal static class FrontEnds
 
     /// <exception cref="FormatException">An address is malformed.</exception>
     public static IEnumerable<HttpEndpoint> Create(
-        NodeOptions options, CommandRouter router, Func<IJsonService, IJsonService> decorate,
-        Func<S3Call, S3Call> decorateS3)
+        NodeOptions options, CommandRouter router, Func<IJsonService, IJsonService> decorate)
     {
         var (dynamo, s3, sqs) = options.Profile == NodeProfile.Upstream
             ? (DynamoProtocol.Upstream, UpstreamS3Dialect.Instance, SqsProtocol.Upstream)
@@ -39,7 +38,7 @@ internal static class FrontEnds
             yield return JsonServer.At(options.DynamoAddress, dynamo, router, options.DynamoByRaftAddress, decorate);
 
         if (options.S3Address.Length > 0)
-            yield return S3Server.At(options.S3Address, router, s3, options.S3ByRaftAddress, decorateS3);
+            yield return S3Server.At(options.S3Address, router, s3, options.S3ByRaftAddress);
 
         if (options.SqsAddress.Length > 0)
             yield return JsonServer.At(options.SqsAddress, sqs, router, options.SqsByRaftAddress, decorate);

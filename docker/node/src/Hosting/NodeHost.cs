@@ -80,7 +80,6 @@ public sealed class NodeHost : IAsyncDisposable
             _admins[0].IsStartupRotationPending = () => _startupRotation.IsPending;
         }
 
-        var local = CreateLocalGroups(options, parts);
         var redis = new RedisServerOptions
         {
             Address = options.RedisAddress,
@@ -89,7 +88,6 @@ public sealed class NodeHost : IAsyncDisposable
             Profile = options.Profile,
             Seams = seams.Protocols,
             Shards = _coordinator,
-            Interceptor = seams.Writes(local),
         };
         if (options.Profile == NodeProfile.Upstream)
             redis = redis with { InnerReadFailed = (request, error) => FrontEnds.LogHiddenError(request, error, log) };
@@ -106,12 +104,12 @@ public sealed class NodeHost : IAsyncDisposable
             metrics,
             time,
             log.Write);
-        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices, call => seams.S3(call, log)));
+        _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices));
         var raw = new RawStore(_redis.Router) { Ready = _startupRotation?.ClientsAdmitted ?? Task.CompletedTask };
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {
             endpoint.MapService(
-                new RawKvCalls(raw, Consensus, _rpc, seams.RawForward, (row, ask) => seams.RawRead(local, row, ask))
+                new RawKvCalls(raw, Consensus, _rpc, seams.RawForward)
                 {
                     ScanShows = seams.RawScanShows,
                     HidesCauses = options.Profile == NodeProfile.Upstream,
@@ -227,16 +225,6 @@ public sealed class NodeHost : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private LocalGroups CreateLocalGroups(NodeOptions options, NodeParts parts) => new(
-        _groups.ToDictionary(group => group.Shard.Id, group => group.Shard),
-        _groups.ToDictionary(group => group.Shard.Id, group => group.Consensus),
-        new ShardMap(_groups is [var only] ? [new ShardRange([], only.Shard.Id)] : options.Ranges),
-        new KeyGate(Cipher, Consensus, _rpc),
-        parts.Seams.Commands,
-        parts.Log,
-        parts.Clock,
-        parts.Time);
-
     private WriterRegistrar? CreateRegistrar(NodeParts parts) => Cipher is not { } cipher
         ? null
         : new WriterRegistrar(cipher, Consensus, _registrationRpc, parts.Log)
@@ -254,10 +242,7 @@ public sealed class NodeHost : IAsyncDisposable
         parts.Seams.Commands(_executor),
         new KeyGate(Cipher, Consensus, _rpc),
         parts.Clock,
-        parts.Time)
-    {
-        Locks = parts.Seams.Locks(CreateLocalGroups(options, parts)),
-    };
+        parts.Time);
 
     /// <summary>
     /// Maps the admin services on a group's port. RaftAdmin serves that group; EncryptionAdmin always serves the

@@ -15,8 +15,6 @@ public class LeaderLease(long length)
     private long _ended = long.MinValue;
     private ulong _barredTerm;
 
-    internal bool EndsAtTransfer { get; set; } = true;
-
     public bool IsHeld(long now) => now < Volatile.Read(ref _until);
 
     /// <summary>Extends the lease after a quorum confirmed leadership and the read index was applied.</summary>
@@ -55,8 +53,6 @@ public class LeaderLease(long length)
     /// </summary>
     public virtual void Bar(ulong term, long now)
     {
-        if (!EndsAtTransfer)
-            return;
         _barredTerm = term;
         End(now);
     }

@@ -11,14 +11,8 @@ namespace Elastickv.Node.RawKv;
 /// protocols share.
 /// </summary>
 /// <param name="forwarded">Turns the call to the leader into the answer for the client.</param>
-/// <param name="read">Reads a row, given the function that asks the leader for it.</param>
 internal sealed class RawKvCalls(
-    RawStore store,
-    IConsensus group,
-    RpcClient rpc,
-    Func<Task<bool>, Task<bool>> forwarded,
-    Func<byte[], Func<Task<byte[]?>>, Task<byte[]?>> read)
-    : RawKV.RawKVBase
+    RawStore store, IConsensus group, RpcClient rpc, Func<Task<bool>, Task<bool>> forwarded) : RawKV.RawKVBase
 {
     private static readonly TimeSpan ForwardTimeout = TimeSpan.FromSeconds(5);
 
@@ -28,8 +22,8 @@ internal sealed class RawKvCalls(
     public bool HidesCauses { get; init; }
 
     public override async Task<RawGetResponse> RawGet(RawGetRequest request, ServerCallContext context) =>
-        await read(RawCommands.RowOf(request.Key.Span), () => AskLeaderAsync(request.Key)) is { } found
-            ? new RawGetResponse { Exists = true, Value = ByteString.CopyFrom(found) }
+        await store.RunAsync(RawCommands.Get, request.Key.Memory) is { IsEmpty: false } found
+            ? new RawGetResponse { Exists = true, Value = ByteString.CopyFrom(found.Span[1..]) }
             : new RawGetResponse();
 
     public override async Task<RawPutResponse> RawPut(RawPutRequest request, ServerCallContext context) => new()
@@ -58,9 +52,6 @@ internal sealed class RawKvCalls(
         var pairs = RawScanAtResponse.Parser.ParseFrom(found.Span).Kv;
         return new() { Kv = { pairs.Where(one => ScanShows(one.Key.Memory)) } };
     }
-
-    private async Task<byte[]?> AskLeaderAsync(ByteString key) =>
-        await store.RunAsync(RawCommands.Get, key.Memory) is { IsEmpty: false } found ? found[1..].ToArray() : null;
 
     private async Task<bool> WriteAsync<T>(
         Func<Task> write, Func<RawKV.RawKVClient, CallOptions, AsyncUnaryCall<T>> forward, ServerCallContext context)

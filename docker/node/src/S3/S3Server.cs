@@ -10,8 +10,7 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Node.S3;
 
 /// <summary>S3 on <c>--s3Address</c>: path style, any credentials, no chunked signatures.</summary>
-internal sealed class S3Server(
-    CommandRouter router, S3Call call, S3Dialect dialect, ImmutableDictionary<string, string>? leaderMap)
+internal sealed class S3Server(CommandRouter router, S3Dialect dialect, ImmutableDictionary<string, string>? leaderMap)
 {
     private const int MaxBodyBytes = 15 * 1024 * 1024;
 
@@ -20,19 +19,8 @@ internal sealed class S3Server(
         string address,
         CommandRouter router,
         S3Dialect? dialect = null,
-        ImmutableDictionary<string, string>? leaderMap = null,
-        Func<S3Call, S3Call>? decorate = null)
-    {
-        var server = new S3Server(
-            router, decorate?.Invoke(CallAsync) ?? CallAsync, dialect ?? S3Dialect.Reference, leaderMap);
-        return new(address, server.ServeAsync, MaxBodyBytes);
-
-        Task<InnerAnswer> CallAsync(string operation, byte[] parameters, byte[] body)
-        {
-            (CommandSpec command, Arguments words) = S3Commands.ToCommand(operation, parameters, body);
-            return router.CallAsync(command, words, S3Commands.Refusal);
-        }
-    }
+        ImmutableDictionary<string, string>? leaderMap = null) =>
+        new(address, new S3Server(router, dialect ?? S3Dialect.Reference, leaderMap).ServeAsync, MaxBodyBytes);
 
     private async Task ServeAsync(HttpContext context)
     {
@@ -41,9 +29,7 @@ internal sealed class S3Server(
         response.StatusCode = answer.Status;
         foreach ((string name, string value) in answer.Headers)
             response.Headers[name] = value;
-        if (answer.IsCutShort)
-            await response.Body.FlushAsync(context.RequestAborted);
-        else if (answer.Status != StatusCodes.Status204NoContent)
+        if (answer.Status != StatusCodes.Status204NoContent)
             response.ContentLength = answer.Body.Length;
         if (!HttpMethods.IsHead(context.Request.Method) && !answer.Body.IsEmpty)
             await response.Body.WriteAsync(answer.Body, context.RequestAborted);
@@ -60,7 +46,8 @@ internal sealed class S3Server(
             (string operation, byte[] parameters) = HttpReader.Read(context, dialect);
             byte[] body = await HttpEndpoint.ReadBodyAsync(context);
             HttpReader.Verify(context.Request, body);
-            InnerAnswer answer = await call(operation, parameters, body);
+            (CommandSpec command, Arguments words) = S3Commands.ToCommand(operation, parameters, body);
+            InnerAnswer answer = await router.CallAsync(command, words, S3Commands.Refusal);
             return answer.End switch
             {
                 InnerEnd.Done => dialect.Done(S3Answer.Decode(answer.Reply)),

@@ -8,11 +8,9 @@ using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Guards;
-using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Requests;
-using Elastickv.Node.S3;
 using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
@@ -62,9 +60,6 @@ internal sealed record NodeSeams
     /// <summary>Whether one lock orders the key changes that arrive through the ports of all groups.</summary>
     public bool PortsShareAdminLock { get; init; } = true;
 
-    /// <summary>How long the process lives on with closed ports after its engine has failed with an error.</summary>
-    public Func<Exception, TimeSpan> ExitDelay { get; init; } = _ => TimeSpan.Zero;
-
     /// <summary>The hooks of the Redis front end.</summary>
     public ClientSeams Protocols { get; init; } = new();
 
@@ -76,8 +71,6 @@ internal sealed record NodeSeams
 
     /// <summary>Wraps the DynamoDB and SQS request handlers.</summary>
     internal Func<IJsonService, IJsonService> JsonServices { get; init; } = service => service;
-
-    public Func<S3Call, NodeLog, S3Call> S3 { get; init; } = (call, _) => call;
 
     public Func<ICommandExecutor, ICommandExecutor> Commands { get; init; } = executor => executor;
 
@@ -174,16 +167,6 @@ internal sealed record NodeSeams
 
     /// <summary>Wraps each shard that the transaction coordinator uses.</summary>
     public Func<IShard, IShard> Shard { get; init; } = shard => shard;
-
-    /// <summary>Creates an optional interceptor for writes from the leader's own clients.</summary>
-    public Func<LocalGroups, WriteInterceptor?> Writes { get; init; } = _ => null;
-
-    /// <summary>Creates an optional lock-based commit protocol for cross-group transactions.</summary>
-    public Func<LocalGroups, ILockingCommit?> Locks { get; init; } = _ => null;
-
-    /// <summary>Reads the row of a RawKV key, given the function that asks the leader for it.</summary>
-    public Func<LocalGroups, byte[], Func<Task<byte[]?>>, Task<byte[]?>> RawRead { get; init; } =
-        (_, _, askLeader) => askLeader();
 
     /// <summary>Wraps the result of a RawKV write that a follower forwarded to the leader.</summary>
     public Func<Task<bool>, Task<bool>> RawForward { get; init; } = forward => forward;

@@ -33,16 +33,6 @@ internal sealed record StartSteps
     /// <summary>Whether startup persists the incremented nonce epochs before its remaining safety checks.</summary>
     public bool RaisesEpochsEarly { get; init; }
 
-    /// <summary>
-    /// A hook with which a defect can refuse startup based on the log entries after the newest snapshot.
-    /// </summary>
-    public Action<StartState> CheckReplay { get; init; } = _ => { };
-
-    /// <summary>
-    /// A hook with which a defect can refuse startup based on the log entries after the sidecar's applied index.
-    /// </summary>
-    public Action<StartState> CheckGap { get; init; } = _ => { };
-
     /// <summary>Whether the stale-sidecar check also runs for a missing sidecar, treating it as empty.</summary>
     public bool ChecksMissingSidecar { get; init; } = true;
 

@@ -3,7 +3,6 @@ using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Data;
 using Elastickv.Node.Replicated;
 using Elastickv.Node.StateMachine;
-using Google.Protobuf;
 
 namespace Elastickv.Node.Shards;
 
@@ -28,9 +27,6 @@ internal sealed class Coordinator(
     private readonly TransactionQueue _queue = new();
     private readonly IShard _default = shards[shards.Keys.Min()];
 
-    /// <summary>A planted defect's lock-based commit protocol; null on a correct node.</summary>
-    public ILockingCommit? Locks { get; init; }
-
     public ulong GroupOfKey(ReadOnlySpan<byte> key) => map.GroupOf([.. "!redis|str|"u8, .. key]);
 
     public async Task<ReadOnlyMemory<byte>> ExecuteAsync(Request request, CancellationToken cancellationToken)
@@ -41,21 +37,12 @@ internal sealed class Coordinator(
         // After this fence the node knows every key and cutover that was acknowledged before the request.
         await _default.FenceAsync(timeout.Token);
         using var ticket = _queue.Join();
-        var attempts = 0;
         while (true)
         {
-            var (reply, parts, locked) = Try(request);
-            if (locked is not null)
-            {
-                // Requests for its other rows must not queue behind it.
-                _ = ticket.Claim(new Dictionary<ulong, ShardPart>());
-                await Locks!.BackOffAsync(locked, ++attempts, timeout.Token);
-                continue;
-            }
-
+            var (reply, parts) = Try(request);
             if (ticket.Claim(parts) is { } earlier)
                 await earlier.WaitAsync(timeout.Token);
-            else if (await FinishAsync(request, parts, timeout.Token))
+            else if (await (Writes(parts) ? CommitAsync(parts, timeout.Token) : ConfirmAsync(parts, timeout.Token)))
                 return reply;
             else
                 await Task.Delay(RetryPause, time, timeout.Token);
@@ -70,8 +57,6 @@ internal sealed class Coordinator(
         {
             if (!_default.LeadsHere)
                 continue;
-            if (Locks is not null)
-                await Locks.ResolveAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             foreach (var shard in shards.Values)
                 await RecoverAsync(shard, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -90,8 +75,7 @@ internal sealed class Coordinator(
         }
     }
 
-    private (ReadOnlyMemory<byte> Reply, SortedDictionary<ulong, ShardPart> Parts, ByteString? Locked) Try(
-        Request request)
+    private (ReadOnlyMemory<byte> Reply, SortedDictionary<ulong, ShardPart> Parts) Try(Request request)
     {
         lock (_executing)
         {
@@ -107,16 +91,8 @@ internal sealed class Coordinator(
                     (part.Transaction, part.Primary) = (transaction, primary);
             }
 
-            return (reply, trial.Parts, Locks is null ? null : trial.FindLock());
+            return (reply, trial.Parts);
         }
-    }
-
-    private async Task<bool> FinishAsync(
-        Request request, SortedDictionary<ulong, ShardPart> parts, CancellationToken cancellationToken)
-    {
-        if (Locks is not null && await Locks.TryCommitAsync(request, parts, cancellationToken) is { } isCommitted)
-            return isCommitted;
-        return await (Writes(parts) ? CommitAsync(parts, cancellationToken) : ConfirmAsync(parts, cancellationToken));
     }
 
     /// <summary>

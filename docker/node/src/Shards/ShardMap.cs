@@ -21,10 +21,7 @@ internal sealed class ShardMap(ImmutableArray<ShardRange> ranges)
     private static readonly byte[][] Bare = Encode("!redis|str|", "!redis|ttl|", "!lst|meta|", "!raw|");
     private static readonly byte[][] Whole = Encode("!s3|", "!sqs|");
 
-    public ulong GroupOf(ReadOnlySpan<byte> row) => Find(RouteOf(row));
-
-    /// <summary>Returns a row's routing key, such as a Redis value's user key.</summary>
-    public static byte[] RouteOf(ReadOnlySpan<byte> row) => SharedRoute(row) ?? OwnRoute(row);
+    public ulong GroupOf(ReadOnlySpan<byte> row) => Find(SharedRoute(row) ?? OwnRoute(row));
 
     /// <summary>The groups that may hold a row with this prefix.</summary>
     public IEnumerable<ulong> GroupsUnder(ReadOnlySpan<byte> prefix) =>

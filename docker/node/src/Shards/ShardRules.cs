@@ -1,6 +1,5 @@
 using System.Text;
 using Elastickv.Node.Replicated;
-using Elastickv.Node.StateMachine;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rows;
 using Google.Protobuf;
@@ -31,13 +30,6 @@ internal static class ShardRules
     /// Checks that the rows a transaction read in this group are unchanged, and that none of its rows is locked.
     /// </summary>
     public static bool IsValid(ShardPart part, IStoreReader store, IRowReader rows) =>
-        IsValidIgnoringLocks(part, store, rows) && RowLocks.Find(part, store, rows) is null;
-
-    /// <summary>
-    /// Checks that a transaction's reads in this group are unchanged and that no prepared transaction conflicts.
-    /// Ignores <see cref="RowLocks"/>, so the transaction that holds them can use it.
-    /// </summary>
-    public static bool IsValidIgnoringLocks(ShardPart part, IStoreReader store, IRowReader rows) =>
         !Prepared(store).Parts.Any(other => Conflict(part, other))
         && !part.Reads.Any(read => RowChanges.Exist(rows, read.Key.Span, read.IsPrefix, part.ReadTimestamp));
 

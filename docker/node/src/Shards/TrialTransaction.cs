@@ -1,5 +1,4 @@
 using Elastickv.Node.Replicated;
-using Elastickv.Node.StateMachine;
 using Elastickv.Node.Storage.Mvcc;
 using Google.Protobuf;
 
@@ -35,11 +34,6 @@ internal sealed class TrialTransaction(IReadOnlyDictionary<ulong, IShard> shards
 
     public void Delete(ReadOnlySpan<byte> userKey) =>
         Part(map.GroupOf(userKey)).Writes.Add(new RowWrite { Key = ByteString.CopyFrom(userKey) });
-
-    /// <summary>Returns a row that this transaction accessed and that is locked in its snapshot, or null.</summary>
-    public ByteString? FindLock() => _views
-        .Select(view => RowLocks.Find(Parts[view.Key], view.Value, view.Value.Rows))
-        .FirstOrDefault(row => row is not null);
 
     public void Dispose()
     {

@@ -101,8 +101,6 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         {
             case Opcode.Single:
                 return Execute(Request.Parser.ParseFrom(body), batch);
-            case Opcode.Batch when RowTransactions.IsRowBatch(body):
-                return RowRequests.Parser.ParseFrom(body).Requests.Select(request => Execute(request, batch)).ToArray();
             case Opcode.Batch when OwnRows is not null && ListAttempt.FindPush(body) is { } push:
                 OwnRows.Record(
                     batch, ListAttempt.Of(push) ?? throw new InvalidDataException($"entry {index}: no push"));
@@ -128,13 +126,6 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         var timestamp = Math.Max(request.Timestamp, LastCommitTimestamp + 1);
         LastCommitTimestamp = timestamp;
         return executor.Execute(request, store.BeginTransaction(batch, timestamp));
-    }
-
-    private bool Execute(RowRequest request, RowBatch batch)
-    {
-        LastCommitTimestamp = Math.Max(Math.Max(request.Start, RowTransactions.CommitOf(request)), LastCommitTimestamp + 1);
-        batch.ObserveCommitTimestamp(LastCommitTimestamp);
-        return new RowTransactions(store, batch).Apply(request);
     }
 
     private void TakeCeiling(long ceilingMs)

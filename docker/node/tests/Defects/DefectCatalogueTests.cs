@@ -25,9 +25,7 @@ public sealed partial class DefectCatalogueTests
     {
         var unscripted = UnscriptedCatalogue.Create(new NodeLog(TextWriter.Null, TimeProvider.System));
         var changed = DefectCatalogue.All.Concat<Plantable>(unscripted).Concat(UpstreamNodeDefects.WithoutScenario)
-            .Concat(UpstreamNodeDefects.AtPoints).Concat(UpstreamNodeDefects.Past)
-            .Concat(UpstreamNodeDefects.HarmfulFixes)
-            .Append(new Node.Defects.Groups.GroupAheadOfKeys())
+            .Concat(UpstreamNodeDefects.AtPoints).Concat(DefectCatalogue.Unlisted)
             .ToDictionary(defect => defect.Name, defect => Changed(defect).ToList(), StringComparer.Ordinal);
 
         Assert.That(changed.Where(defect => defect.Value.Count == 0).Select(defect => defect.Key), Is.Empty, "these change nothing");
@@ -100,15 +98,16 @@ public sealed partial class DefectCatalogueTests
     [Test]
     public void An_upstream_bug_id_plants_only_that_bug() =>
         Assert.That(
-            Seam.ChangedIn(DefectCatalogue.Plant(["u-04"])).Select(seam => seam.Name), Is.EqualTo(["Start.CheckGap"]));
+            Seam.ChangedIn(DefectCatalogue.Plant(["u-16"])).Select(seam => seam.Name),
+            Is.EqualTo(["Start.RaisesEpochsEarly"]));
 
     [Test]
     public void The_environment_adds_defects_to_those_of_the_flag()
     {
         var options = NodeOptionsReader.Read(
-            ["--raftId", "n1", "--defect", "stale-read"], name => name == "ELASTICKV_DEFECT" ? "upstream, U-04" : null);
+            ["--raftId", "n1", "--defect", "stale-read"], name => name == "ELASTICKV_DEFECT" ? "upstream, U-05" : null);
 
-        Assert.That(options.Defects, Is.EqualTo(["stale-read", "upstream", "U-04"]));
+        Assert.That(options.Defects, Is.EqualTo(["stale-read", "upstream", "U-05"]));
     }
 
     [Test]

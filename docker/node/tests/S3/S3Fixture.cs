@@ -37,9 +37,9 @@ internal sealed class S3Fixture : IAsyncDisposable
     }
 
     /// <summary>Gives a node an S3 listener.</summary>
-    public async Task<AmazonS3Client> ServeAsync(RedisServer node, Func<S3Call, S3Call>? decorate = null)
+    public async Task<AmazonS3Client> ServeAsync(RedisServer node)
     {
-        HttpEndpoint server = S3Server.At("127.0.0.1:0", node.Router, decorate: decorate);
+        HttpEndpoint server = S3Server.At("127.0.0.1:0", node.Router);
         _servers.Add(server);
         await server.StartAsync(CancellationToken.None);
         var client = new AmazonS3Client(

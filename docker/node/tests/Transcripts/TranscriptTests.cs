@@ -47,8 +47,8 @@ public sealed class TranscriptTests
     [OneTimeSetUp]
     public async Task StartClusters()
     {
-        Task<UpstreamCluster> withoutMaps = UpstreamCluster.StartAsync(hasHttpMaps: false, "U-14", "U-35", "U-36");
-        _cluster = await UpstreamCluster.StartAsync(hasHttpMaps: true, "U-14", "U-21", "U-32", "U-33", "U-34");
+        Task<UpstreamCluster> withoutMaps = UpstreamCluster.StartAsync(hasHttpMaps: false);
+        _cluster = await UpstreamCluster.StartAsync(hasHttpMaps: true);
         _withoutMaps = await withoutMaps;
     }
 

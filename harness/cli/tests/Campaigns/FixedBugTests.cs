@@ -64,7 +64,7 @@ internal sealed class FixedBugTests
 
         var run = await CommandLineRun.OfAsync(
             "campaign", folder.At("short.json"), "--node-binary", BuiltPrograms.Node,
-            "--node-env=ELASTICKV_PROFILE=upstream", "--node-env=ELASTICKV_DEFECT=U-20",
+            "--node-env=ELASTICKV_PROFILE=upstream", "--node-env=ELASTICKV_DEFECT=rename-to-itself-deletes",
             "--known-issues", folder.At("list.json"), "--drop-known=X,Y", "--store", folder.At("store"));
         var merged = await CommandLineRun.OfAsync("merge", folder.At("store"), "--out", folder.At("out"));
 

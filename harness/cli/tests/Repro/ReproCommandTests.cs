@@ -30,7 +30,7 @@ internal sealed class ReproCommandTests
     [TestCase("U-70", 0, "50 rounds")]
     [TestCase("U-72", 0, "10 rounds")]
     [TestCase("U-86", 2, "the node has no points")]
-    [TestCase("U-71 --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream", 1, "getAt")]
+    [TestCase("U-22 --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream", 1, "putObject")]
     [Category("Slow")]
     public async Task Requests_decide_the_exit_code(string line, int code, string text)
     {

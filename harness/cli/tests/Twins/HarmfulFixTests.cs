@@ -16,8 +16,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Twins;
 internal sealed class HarmfulFixTests
 {
     [TestCase("U-06", "harmful-fix-of-u-06", "rotate-storage.*restart, write, old", LifeViolations.StorageNonce)]
-    [TestCase("U-04", "harmful-fix-of-u-04", "rotate-storage.*snapshot", LifeViolations.Unreadable)]
-    [TestCase("U-04", null, "rotate-storage.*snapshot", null)]
+    [TestCase("U-06", null, "rotate-storage.*restart, write, old", null)]
     public async Task A_guard_case_shows_the_harm_of_a_fix_and_no_listed_bug_excuses_it(
         string bug, string? fix, string steps, string? harm)
     {

@@ -113,7 +113,6 @@ internal sealed class SnapshotKeeper(
         var file = directory.Adopt(arrived.File, metadata.Index);
         _arrived = null;
         steps.PrepareStore(file, rows.Folder);
-        steps.BeforeRecord(file, rows);
         directory.Record(metadata, file);
         wal.Append(Marker(metadata));
         _lastTaken = metadata.Index;

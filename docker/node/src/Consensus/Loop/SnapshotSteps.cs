@@ -18,9 +18,6 @@ internal sealed record SnapshotSteps
     /// <summary>A hook called with the store's directory once a snapshot received from the leader is durable.</summary>
     public Action<FsmSnapshot, string> PrepareStore { get; init; } = (_, _) => { };
 
-    /// <summary>Runs after <c>PrepareStore</c>, before the snapshot is recorded in the WAL.</summary>
-    public Action<FsmSnapshot, RowStore> BeforeRecord { get; init; } = (_, _) => { };
-
     /// <summary>Replaces all of the store's rows with those of a snapshot file.</summary>
     public Action<FsmSnapshot, RowStore> Restore { get; init; } = FsmSnapshotReader.Restore;
 }

@@ -27,6 +27,7 @@ internal static class PromiseDefects
         new RewrapSkipsOldKeys(),
         new EpochWraps(),
         new SnapshotCutoverUnchecked(),
+        new LoggedCutoverUnchecked(),
         new CollidingIdUnchecked(),
         new UnknownSnapshotDiscarded(),
         new SecondKekIgnored(),

@@ -42,8 +42,6 @@ public sealed class CommandSpec
 
     internal bool IsScript => Name is "eval" or "evalsha";
 
-    internal bool ListsKeys => Name is "scan" or "keys" or "dbsize";
-
     /// <summary>Lists the keys that a non-Redis command may write, for conflict detection.</summary>
     internal Func<Arguments, IEnumerable<string>>? WrittenKeys { get; init; }
 

@@ -76,9 +76,6 @@ public sealed record RedisServerOptions
     /// <summary>The error for a request that was forwarded to a node that does not lead.</summary>
     internal string LeaderRefusal { get; init; } = ErrorReplies.LeaderNotFound;
 
-    /// <summary>A planted defect's write interceptor; null on a correct node.</summary>
-    internal WriteInterceptor? Interceptor { get; init; }
-
     /// <summary>How many heavy commands may run at once; 0 for no limit.</summary>
     internal int HeavyCommandSlots { get; init; }
 

@@ -44,7 +44,7 @@ internal sealed class LocalLeader(
             if (spec.PointRead?.Invoke(new ReadView(store, now), arguments, reply) == true)
                 return;
             using IStoreSnapshot snapshot = store.OpenSnapshot();
-            spec.Read!(new ReadView(options.Seams.RowsOfRead(arguments, snapshot), now), arguments, reply);
+            spec.Read!(new ReadView(snapshot, now), arguments, reply);
         }
         catch (Exception e)
         {
@@ -54,38 +54,15 @@ internal sealed class LocalLeader(
     }
 
     public Task<RouteOutcome> AttemptAsync(RoutedRequest request, CancellationToken cancellationToken) =>
-        options.Interceptor is { } intercept && request is { IsRead: false, IsInner: false, IsForwarded: false }
-            ? InterceptAsync(intercept, request, cancellationToken)
-            : RunAsync(request, cancellationToken);
-
-    /// <summary>Returns NOSCRIPT or NOTLEADER for a script on a follower that does not forward scripts.</summary>
-    public RouteOutcome RefuseScript(Arguments command) =>
-        RouteOutcome.NotDone(
-            _scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
-
-    private Task<RouteOutcome> RunAsync(RoutedRequest request, CancellationToken cancellationToken) =>
         options.Shards is not null ? ProposeAsync(request, cancellationToken)
         : request.IsRead ? ReadAsync(request)
         : options.ConflictWindow > TimeSpan.Zero ? ProposeOptimisticallyAsync(request, cancellationToken)
         : ProposeAsync(request, cancellationToken);
 
-    private async Task<RouteOutcome> InterceptAsync(
-        WriteInterceptor intercept, RoutedRequest request, CancellationToken cancellationToken)
-    {
-        try
-        {
-            byte[] payload = ReplicatedRequest.Encode(
-                clock.Next(), [.. request.Commands.Select(_scripts.Resolve)], request.IsMulti);
-            if (await intercept(Replicated.Request.Parser.ParseFrom(payload.AsSpan(1)), cancellationToken) is { } reply)
-                return RouteOutcome.Done(reply);
-        }
-        catch (Exception e) when (OutcomeOf(e) is { } outcome)
-        {
-            return outcome;
-        }
-
-        return await RunAsync(request, cancellationToken);
-    }
+    /// <summary>Returns NOSCRIPT or NOTLEADER for a script on a follower that does not forward scripts.</summary>
+    public RouteOutcome RefuseScript(Arguments command) =>
+        RouteOutcome.NotDone(
+            _scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
 
     private async Task<RouteOutcome> ReadAsync(RoutedRequest request)
     {

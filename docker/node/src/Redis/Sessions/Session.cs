@@ -154,16 +154,7 @@ internal sealed class Session : IDisposable
         long begun = _services.Metrics.Begin();
         int start = _output.Length;
         CommandSpec? spec = _subscriber is null ? _services.Dialect.Find(request[0]) : null;
-        _services.Options.Seams.CountCommands(1);
-        try
-        {
-            await (spec is null ? ServeUnkeyedAsync(request) : ServeAsync(spec, request));
-        }
-        finally
-        {
-            _services.Options.Seams.CountCommands(-1);
-        }
-
+        await (spec is null ? ServeUnkeyedAsync(request) : ServeAsync(spec, request));
         bool isError = _output.Length > start && _output.Written.Span[start] == (byte)'-';
         if (spec is not null)
             _services.Metrics.Count(spec, begun, isError);
@@ -184,9 +175,6 @@ internal sealed class Session : IDisposable
 
     private ValueTask RunAsync(CommandSpec spec, Arguments request)
     {
-        if (spec.ListsKeys)
-            _services.Options.Seams.BeforeListingKeys(request, _services.Router.Status.IsLeader);
-
         if (BlockingCommands.Serves(spec) && !_connection.IsPeer)
             return WaitAsync(spec, request);
 

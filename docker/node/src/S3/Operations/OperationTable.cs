@@ -22,7 +22,6 @@ internal static class OperationTable
         ["PutObject"] = ObjectOperations.Put,
         ["CopyObject"] = ObjectOperations.Copy,
         ["DeleteObject"] = ObjectOperations.Delete,
-        ["DeleteChunk"] = ObjectOperations.DeleteChunk,
         ["CreateMultipartUpload"] = UploadOperations.Create,
         ["UploadPart"] = UploadOperations.Put,
         ["CompleteMultipartUpload"] = UploadOperations.Complete,

@@ -51,7 +51,6 @@ internal static class UploadOperations
         byte[] digests = [.. parts.SelectMany(part => Convert.FromHexString(part.Tag))];
         string tag = string.Create(CultureInfo.InvariantCulture, $"{Convert.ToHexStringLower(ObjectRow.Digest(digests))}-{parts.Length}");
         Remove(request, view);
-        new ChunkRows(request.Bucket, request.Key).Remove(view);
         view.Put(RowKeys.Object(request.Bucket, request.Key), new ObjectRow(tag, Encoding.ASCII.GetString(contentType), view.NowMs, body.WrittenMemory).Encode());
         return S3Answer.Of(S3Xml.Element(
             "CompleteMultipartUploadResult", S3Xml.Element("Bucket", request.Bucket), S3Xml.Element("Key", request.Key), S3Xml.Element("ETag", $"\"{tag}\"")));

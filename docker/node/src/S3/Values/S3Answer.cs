@@ -9,11 +9,11 @@ namespace Elastickv.Node.S3.Values;
 /// <summary>
 /// An S3 HTTP response. Serialized between nodes as a status line, header lines, a blank line and the body.
 /// </summary>
-/// <param name="Headers">The headers, without Content-Length unless the response is truncated.</param>
+/// <param name="Headers">The headers, without Content-Length.</param>
 /// <param name="Body">The body; HEAD sends only its length.</param>
 internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, string>> Headers, ReadOnlyMemory<byte> Body)
 {
-    private const string ContentType = "Content-Type", ContentLength = "Content-Length";
+    private const string ContentType = "Content-Type";
 
     public static S3Answer Nothing { get; } = new(204, [], default);
 
@@ -31,12 +31,6 @@ internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, 
         string[] lines = Encoding.UTF8.GetString(bytes.Span[..end]).Split('\n');
         return new S3Answer(int.Parse(lines[0], CultureInfo.InvariantCulture), [.. lines[1..].Select(Header)], bytes[(end + 2)..]);
     }
-
-    public bool IsCutShort => Headers.Any(header => header.Key == ContentLength);
-
-    /// <summary>Returns a copy that declares its Content-Length but omits the body.</summary>
-    public S3Answer CutShort() =>
-        new(Status, Headers.Add(new(ContentLength, Body.Length.ToString(CultureInfo.InvariantCulture))), default);
 
     public ReadOnlySpan<byte> Encode()
     {

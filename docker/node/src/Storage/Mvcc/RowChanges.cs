@@ -21,17 +21,6 @@ internal static class RowChanges
         return visitor.Found;
     }
 
-    /// <summary>
-    /// Checks whether a longer key with this prefix has a version that sorts before this key's versions.
-    /// </summary>
-    public static bool ExistUnderLongerKey(IRowReader rows, ReadOnlySpan<byte> key)
-    {
-        const byte FirstOfTimestamp = 0xFE;
-        var visitor = new Finder(keyLength: null, since: 0);
-        rows.Scan([.. key, 0], [.. key, FirstOfTimestamp], ref visitor);
-        return visitor.Found;
-    }
-
     private struct Finder(int? keyLength, ulong since) : IRowVisitor
     {
         public bool Found { get; private set; }

@@ -33,19 +33,20 @@ public sealed class UpstreamNodeDefectsTests
         await _cluster.DisposeAsync();
     }
 
-    [TestCase("U-04", 1)]
-    [TestCase("U-04,U-16", 2)]
-    public async Task Restart_is_refused_once_a_membership_change_has_compacted_the_log(string defects, int epoch)
+    [TestCase("U-05", 1)]
+    [TestCase("U-05,U-16", 2)]
+    public async Task A_refusal_raises_the_epoch_only_with_that_bug(string defects, int epoch)
     {
         await BootstrapAsync(defects);
+        await _cluster.SetAsync("k", "v");
         await RestartAsync();
-        await _cluster.StartAsync(1);
-        var added = await _members.AddLearnerAsync(1);
-        await TestCluster.UntilAsync(() => _cluster[0].Consensus.Status.LastSnapshotIndex >= added, "snapshot");
+        var older = _rollout.Sidecar(0);
+        await _rollout.EnableStorageAsync();
+        await _cluster.SetAsync("k", "w");
+        new SidecarFile(_cluster.SidecarPath(0)).Write(older);
 
-        Assert.That(await RefusalAsync(), Is.EqualTo(Recordings.ExitLine("restart-after-compaction")));
-        Assert.That(
-            _rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch), "only with U-16 does the refusal raise it");
+        Assert.That(await RefusalAsync(), Does.Contain("gap_covers_encryption_relevant_entry"));
+        Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch));
     }
 
     [Test]
@@ -93,35 +94,6 @@ public sealed class UpstreamNodeDefectsTests
 
         Assert.That(_cluster[0].Cipher!.MissingRegistrations(), Is.Empty);
         Assert.That(_rollout.Registered("n1", 1), Is.Zero);
-    }
-
-    [Test]
-    public async Task A_sidecar_may_lack_a_storage_rotation_only_above_the_raft_cutover([Values] bool isAbove)
-    {
-        await EncryptAsync("U-63", isAbove);
-        var older = _rollout.Sidecar(0);
-        await _rollout.RotateAsync(Purpose.Storage, 3);
-        new SidecarFile(_cluster.SidecarPath(0)).Write(older);
-
-        if (isAbove)
-            await Assert.DoesNotThrowAsync(RestartAsync);
-        else
-            Assert.That(await RefusalAsync(), Does.Contain("gap_covers_encryption_relevant_entry"));
-    }
-
-    [Test]
-    public async Task Exchanged_keys_are_noticed_only_above_the_raft_cutover([Values] bool isAbove)
-    {
-        await EncryptAsync("U-64", isAbove);
-        var sidecar = _rollout.Sidecar(0);
-        new SidecarFile(_cluster.SidecarPath(0)).Write(sidecar
-            .WithKey(1, sidecar.Keys[1] with { Wrapped = sidecar.Keys[2].Wrapped })
-            .WithKey(2, sidecar.Keys[2] with { Wrapped = sidecar.Keys[1].Wrapped }));
-
-        if (isAbove)
-            Assert.That(await RefusalAsync(), Does.Contain("decrypt: encryption: aead.Open: encryption: integrity"));
-        else
-            await Assert.DoesNotThrowAsync(RestartAsync);
     }
 
     [Test]
@@ -271,7 +243,7 @@ public sealed class UpstreamNodeDefectsTests
     [Test]
     public async Task Learner_that_lost_its_snapshot_panics_as_recorded()
     {
-        await StartAsync("U-19");
+        await StartAsync("first-snapshot-forgotten");
         var options = _cluster.Options(1);
         for (var attempt = 1; ; attempt++)
         {
@@ -297,15 +269,6 @@ public sealed class UpstreamNodeDefectsTests
         Assert.That(
             panic.Where(line => line.StartsWith(Module, StringComparison.Ordinal)).Take(recorded.Count),
             Is.EqualTo(recorded.Select(frame => $"{Module}{frame}(...)")));
-    }
-
-    private async Task EncryptAsync(string defects, bool withRaftEnvelope)
-    {
-        await BootstrapAsync(defects);
-        await _rollout.EnableStorageAsync();
-        if (withRaftEnvelope)
-            await _rollout.EnableRaftAsync();
-        await _cluster.SetAsync("k", "v");
     }
 
     private async Task BootstrapAsync(string defects)

@@ -1,4 +1,5 @@
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Defects.Decorators;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine.Writers;
@@ -15,9 +16,11 @@ internal sealed class GuardBeforeStoreRecovery() : Defect("U-85", "U-85")
 
     public override Detector FoundBy => new("crash-sweep", "refusals");
 
-    public override IEnumerable<Defect> Includes => [new TemporaryStoreKept()];
-
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Start = seams.Start with { CheckStore = Check } };
+    public override NodeSeams Plant(NodeSeams seams) => seams with
+    {
+        Snapshots = seams.Snapshots with { PrepareStore = StoreSwap.Run },
+        Start = seams.Start with { CheckStore = Check, RecoverStore = StoreSwap.Recover },
+    };
 
     private static void Check(string store, NodeOptions options)
     {
