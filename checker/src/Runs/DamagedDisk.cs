@@ -37,8 +37,12 @@ internal sealed class DamagedDisk
            select new DamagedDisk(run, entry),
     ];
 
-    public bool MayHaveServed(Attempt attempt) => attempt.Completion.Time >= (attempt.Node == _node ? _begin : _led)
-        && (_mayHaveSpread || attempt.Invocation.Time < _end);
+    public bool MayHaveServed(Attempt attempt) =>
+        MayHaveServed(attempt.Node, attempt.Invocation.Time, attempt.Completion.Time);
+
+    /// <summary>Checks whether a node may have read the damaged rows, or relayed their errors, in a period.</summary>
+    public bool MayHaveServed(string? node, long from, long until) =>
+        until >= (node == _node ? _begin : _led) && (_mayHaveSpread || from < _end);
 
     /// <summary>
     /// Returns the earliest time at which the damaged node may have been leader, or null. Polling can miss terms, so

@@ -28,6 +28,7 @@ internal sealed class RefusalChecker : IChecker
             .. run.Timeline.Where(happened => happened.Kind == RunEventKind.Note).Select(FindInNote).OfType<Finding>(),
             .. unprovoked.Where(stop => !stop.IsRefusal).Select(Describe),
             .. LoggedPanics.Find(run, stops),
+            .. HiddenDecryptions.Find(run, stops),
         ];
         var gaps = FindGaps(run, starts, stops).Select(gap => gap with { IsDoubt = true }).ToImmutableArray();
         var looked = ImmutableSortedDictionary<string, long>.Empty

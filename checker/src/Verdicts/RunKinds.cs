@@ -54,6 +54,12 @@ internal static class RunKinds
     public static readonly FindingKind PanicRecovered = new(
         "panic-recovered", Harm.Minor, "a node panicked and kept running", "no request or background task panics");
 
+    public static readonly FindingKind DecryptionFailed = new(
+        "decryption-failed",
+        Harm.LosesData,
+        "a node failed to decrypt a stored value",
+        "every value that a node has stored decrypts");
+
     public static readonly FindingKind CommittedWithoutQuorum = new(
         "committed-without-quorum",
         Harm.LosesData,

@@ -31,6 +31,7 @@ internal sealed class Runner
     /// <summary>
     /// The delay before stopping the nodes, which lets background work such as writer registration finish.
     /// </summary>
+    private static readonly TimeSpan LastReadingLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.5);
 
     /// <summary>The most time for everything around the plan: the start, healing, final reads and captures.</summary>
@@ -42,6 +43,7 @@ internal sealed class Runner
     private readonly HistoryLog _history;
     private readonly RunWorkarounds _workarounds;
     private readonly NodeKeeper _keeper;
+    private readonly DecryptionWatch _decryptions;
     private readonly SidecarArchive _sidecars;
     private readonly RunClients _clients;
     private readonly ClientGate _gate = new();
@@ -61,6 +63,7 @@ internal sealed class Runner
         _phases = new PhaseLog(_timeline);
         _history = new HistoryLog(setup.Clock, _phases, setup.Workload, setup.WriteHistory);
         _workarounds = RunWorkarounds.Create(setup.Plan, setup.Cluster, setup.Control, _timeline, setup.Time);
+        _decryptions = new(setup.Plan.Settings.Unencrypted ? [] : setup.Cluster.Nodes, _timeline, setup.Time);
         _keeper = new NodeKeeper(setup.Cluster, setup.Control, _timeline, setup.Time, () => _giveUp(), _workarounds);
         _sidecars = new SidecarArchive(setup.Control, setup.Clock);
         _clients = new RunClients(
@@ -155,6 +158,7 @@ internal sealed class Runner
             _setup.Plan.Settings is { Dense: true, Unencrypted: false }
                 ? new StateReaders(_setup.Cluster, _timeline, _setup.Time).WatchAsync(watching.Token)
                 : Task.CompletedTask,
+            _decryptions.WatchAsync(watching.Token),
             new ExitWatch(_setup.Cluster, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token),
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));
         try
@@ -248,6 +252,7 @@ internal sealed class Runner
                 time)
             {
                 Workarounds = _workarounds,
+                Decryptions = _decryptions,
                 Actions = _setup.Actions is { } actions ? new ActionDriver(actions, faults, _phases) : null,
             };
             await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
@@ -315,6 +320,7 @@ internal sealed class Runner
     private async Task<ImmutableArray<DiskImage>> CaptureAsync(CancellationToken abandon)
     {
         Begin(RunStage.Stopping);
+        await _decryptions.ReadAsync(LastReadingLimit, abandon);
         var kept = _setup.Cluster.Nodes.Where(node => _setup.KeepsNodes && node.State == NodeState.Running).ToList();
         await Task.WhenAll(_setup.Cluster.Nodes.Select(node =>
             kept.Contains(node) ? node.PauseAsync(abandon) : StopAsync(node, abandon)));

@@ -31,6 +31,32 @@ internal sealed class NodeCommandLineTests
             + " --dynamoAddress 127.0.0.1:32 --pprofAddress "));
 
     [Test]
+    public void An_untuned_node_takes_snapshots_and_accepts_them_on_a_small_volume()
+    {
+        var variables = NodeCommandLine.Environment(NodeTuning.Default);
+
+        Assert.That(variables["ELASTICKV_RAFT_SNAPSHOT_COUNT"], Is.EqualTo("10000"));
+        Assert.That(variables["ELASTICKV_RAFT_SNAPSHOT_SPOOL_MIN_FREE_BYTES"], Is.EqualTo("0"));
+    }
+
+    [TestCase(true, "--other", ExpectedResult = true)]
+    [TestCase(false, "--other", ExpectedResult = false)]
+    [TestCase(true, "--adminTokenFile=token", ExpectedResult = false)]
+    public bool Only_a_plan_with_splits_runs_without_a_token_and_never_against_the_user(bool splits, string argument) =>
+        new NodeCommandLine("  -adminInsecureNoAuth\n", resyncs: false)
+            .Start(Settings with { Tuning = new() { AllowsSplits = splits }, ExtraArguments = [argument] })
+            .Contains("--adminInsecureNoAuth");
+
+    [TestCase("-maxDEKAge duration", ExpectedResult = true)]
+    [TestCase("-maxAge duration\n    \tthe age at which a data key is replaced", ExpectedResult = true)]
+    [TestCase("-stateFile string\n    \twhere the sidecar is kept", ExpectedResult = true)]
+    [TestCase("-grpcTLSKeyFile string\n    \tthe private key for TLS", ExpectedResult = false)]
+    [TestCase("-autoSplitTopKeyShare float\n    \tthe share of a hot key", ExpectedResult = false)]
+    public bool A_flag_concerns_encryption_by_its_name_or_its_own_help(string flag) =>
+        new NodeCommandLine($"Usage:\n  {flag}\n  -kekFile string\n    \tthe KEK\n", resyncs: false)
+            .Abilities.EncryptionFlags.Count > 1;
+
+    [Test]
     public void Flags_that_a_binary_does_not_list_are_left_out()
     {
         var start = new NodeCommandLine("Usage: --address --help-dynamoAddress\n  see pprofAddress", resyncs: true).Start(Settings);

@@ -32,6 +32,8 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
 
     public NodeExit? LastExit { get; private set; }
 
+    public NodeMeter? Meter { get; set; }
+
     /// <summary>Starts although its sidecar is not what it was: the mistake that the suite must find.</summary>
     public bool IgnoresSidecar { get; set; }
 

@@ -112,6 +112,8 @@ internal sealed partial class NodeWithoutKeys(
                 when finding.Capture is not null => Lacks(MissedChanges.Raft) && HasItsRows(),
             _ when evidence.MechanismOf(finding).Name == MechanismCatalogue.KeepsFailing =>
                 (isOwn || hasLed) && IsAboutKeys(finding),
+            _ when finding.Kind == RunKinds.DecryptionFailed => finding.Variant == DecryptionSigns.UnknownKey
+                && (isOwn || hasLed) && time - CauseFinder.LogPrecision <= window.Until,
             _ when finding.Kind == MechanismCatalogue.Unavailable =>
                 window.Covers(time) && (isOwn || hasLed || IsNeededForQuorum(time)),
             _ => ExplainsClientResult(finding),

@@ -32,7 +32,7 @@ internal sealed class EventFormatTests
         new ClientsSetUp(Workloads) { WritesGoToLeader = true }, new DiskCallsExecuted("recovery", [Site.Name]),
         .. Enum.GetValues<Effect>().Select(effect => new EffectObserved(effect, 3)),
         new EpochsKept(Own, Registered), new FaultBegan("f1"), new FaultEnded("f1", null), new FaultEnded("f1", "late"),
-        new FaultSkipped("f1", "kill", "why"),
+        new FaultSkipped("f1", "kill", "why"), new DecryptionFailed("tag mismatch", 2),
         .. Enum.GetValues<FaultOutcome>().Select(outcome => new FaultWitnessed("f1", outcome, "why")),
         new GroupLeaderSeen(2), new GroupsProbed([], null), new GroupsProbed([2, 3], true),
         new GroupsUnavailable([2, 3], 5), new JoinedWithoutKeys("n4", 9),

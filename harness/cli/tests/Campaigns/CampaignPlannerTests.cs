@@ -80,6 +80,24 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
+    public void The_gate_names_the_faults_that_it_leaves_to_the_nightly_and_needs_no_waiver()
+    {
+        var known = new KnownIssueChoice(KnownIssueFile.ReadAll([KnownIssueFile.Shipped])[0], Accepts: true);
+        var planner = new CampaignPlanner(Subject(Able) with { Known = known }, FaultCatalogue.All);
+        var (gate, _) = CampaignSchedule.Plan([(planner, CampaignCatalogue.GateOf(planner))], TimeSpan.MaxValue, 1);
+        var night = CampaignCatalogue.NightlyOf(1, planner, TimeSpan.FromMinutes(1)).Parts.SelectMany(planner.Plan)
+            .Concat(planner.PlanFixedBugs([], isNightly: true));
+
+        var left = CampaignPreflight.ListNightlyFaults(gate);
+        var gaps = CampaignGap.Of(new Campaign("gate", IsComplete: true, gate) { Unsupported = [.. left] }, []);
+
+        Assert.That(
+            gaps.Select(gap => (gap.Item.Name, gap.IsWaived)),
+            Is.EqualTo([("snapshot-restore", true), ("split-range", true)]));
+        Assert.That(CampaignPreflight.ListNightlyFaults([.. night]), Is.Empty);
+    }
+
+    [Test]
     public void A_gate_without_encryption_has_no_rollout_step()
     {
         var setup = SetupSample.Of("--no-encryption");

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
+using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Rollouts;
 using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
@@ -34,6 +35,7 @@ internal sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver 
 
     /// <summary>How long a rollout step may run before new concurrent faults are held back.</summary>
     private static readonly TimeSpan StepOverdue = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReadingLimit = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly RaftWatch _raft = new(faults.Scene, faults.Timeline, plan.Settings.Tuning.RetainedEntries);
@@ -53,6 +55,8 @@ internal sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver 
 
     /// <summary>The driver for gRPC call and program steps; null to skip them.</summary>
     internal ActionDriver? Actions { get; init; }
+
+    internal DecryptionWatch? Decryptions { get; init; }
 
     private NodeReadiness Readiness => new(faults.Scene, faults.IsHeldDown);
 
@@ -207,6 +211,9 @@ internal sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver 
     {
         try
         {
+            // A fault that aims at a moment must not wait.
+            if (Decryptions is not null && step is { Fault.RestartsNodes: true, When: { On: null, During: null } })
+                await Decryptions.ReadAsync(ReadingLimit, run.Interruption.Stop);
             await run.Workarounds.BeforeFaultAsync(step, Readiness, run.Interruption.Stop);
             await faults.BeginAsync(step, _progress[step.Id].Begin, run.Interruption.Stop);
         }

@@ -44,6 +44,17 @@ internal sealed class FeatureSurveyTests
         Take([], [], "Forget(uint32 id)", "GetUsage()").Hints.Select(hint => $"{hint.Key}: {hint.Value}"),
         Has.Exactly(1).Items.And.One.StartsWith("EncryptionAdmin.Forget: ").And.One.Contain("retire call=Forget"));
 
+    [Test]
+    public void A_call_of_another_service_is_not_offered_as_a_feature()
+    {
+        var schema = OtherBuild.CreateSchema("RetireSourceBracket()");
+        var method = schema.Methods.Single();
+        schema.Methods.Remove(method.Key);
+        schema.Methods.Add("MigrationV4.RetireSourceBracket", method.Value);
+
+        Assert.That(FeatureSurvey.Take(FeatureSet.None, ImmutableHashSet<string>.Empty, [], schema).Hints, Is.Empty);
+    }
+
     [TestCase("rewrite", "RewriteValues() uint64 examined, uint64 rewritten", "rewrite finished=FIELD")]
     [TestCase("rewrite", "RewriteValues() uint64 finished, bool complete", "rewrite finished=complete")]
     [TestCase("rewrite", "RewriteValues() bool[] finished", "rewrite finished=FIELD")]

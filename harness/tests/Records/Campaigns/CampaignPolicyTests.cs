@@ -165,6 +165,20 @@ internal sealed class CampaignPolicyTests
         return (gate with { Campaign = campaign }).Verdict;
     }
 
+    [TestCase("autoSplit", "MigrationV4.RetireSourceBracket", ExpectedResult = Verdict.Valid)]
+    [TestCase("snapshotOffloadSSEKMSKeyId", "Admin.BeginBackup", ExpectedResult = Verdict.Valid)]
+    [TestCase("kekCache", "Admin.BeginBackup", ExpectedResult = Verdict.Unknown)]
+    [TestCase("autoSplit", "EncryptionAdmin.Forget", ExpectedResult = Verdict.Unknown)]
+    public Verdict Only_new_flags_and_calls_of_encryption_hold_up_the_gate(string flag, string call)
+    {
+        var gate = Gate(Attempt("any"));
+        var found = NewFeatures.Find(
+            [flag, "storageOnly"], ["kekCache", "snapshotOffloadSSEKMSKeyId"], [call], FeatureSurvey.Empty);
+
+        Assert.That(found.Count(item => item.Reason == UntestedReason.LeftOut), Is.EqualTo(1));
+        return (gate with { Campaign = gate.Campaign with { Unsupported = [.. found] } }).Verdict;
+    }
+
     [TestCase("retire", true, ExpectedResult = Verdict.Valid)]
     [TestCase("retire", false, ExpectedResult = Verdict.Unknown)]
     [TestCase("rewrap", false, ExpectedResult = Verdict.Valid)]

@@ -34,6 +34,7 @@ internal class HaltWatchTests
         await watching;
 
         Assert.That(events.Details(RunEventKind.NodeExit), isHalted ? Is.EqualTo(new[] { $"halted, alive with closed ports: {line}" }) : Is.Empty);
+        Assert.That(cluster.MemoryNetwork.Log.Contains("reset n2→n1", StringComparer.Ordinal), Is.EqualTo(isHalted));
 
         LogPosition Answer(INode node)
         {

@@ -53,7 +53,7 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
     {
         LifeViolations.NotServing => true,
         LifeViolations.Unreadable => (side.IsVoid || side[LifeOutcome.Stuck].Count > 0)
-            && !side[LifeOutcome.Reads].Any(DecryptionFailures.Matches),
+            && !side[LifeOutcome.Reads].Append(change.Now).Any(DecryptionFailures.Matches),
         _ => change.IsExit && side.IsStruckByRace,
     };
 

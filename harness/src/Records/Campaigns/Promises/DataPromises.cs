@@ -53,7 +53,7 @@ internal static class DataPromises
             [
                 "envelope-broken", "double-envelope", "key-purpose", "envelope-flag", "envelope-short",
                 "envelope-version", "rebadged-row", "row-flags", "row-illegal", "tombstone-body", "framing-illegal",
-                "framing-sealed",
+                "framing-sealed", "decryption-failed",
             ],
             Defect = "row-key-unbound",
         },
