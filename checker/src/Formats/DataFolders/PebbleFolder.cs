@@ -29,7 +29,7 @@ internal static class PebbleFolder
         var named = ManifestOf(files);
         if (!files.Exists(file => named is null ? file.Name.StartsWith(Manifest, StringComparison.Ordinal) : file.Name == named))
             yield return $"the manifest of its store (fsm.db/{named ?? Manifest + "…"})";
-        if (!files.Exists(file => file.Name.StartsWith(Settings, StringComparison.Ordinal)))
+        if (!files.Exists(IsOptions))
             yield return $"the options file of its store (fsm.db/{Settings}…)";
         foreach (var marker in Markers.Where(marker => !files.Exists(file => file.Name.StartsWith(marker, StringComparison.Ordinal))))
             yield return $"a marker file of its store (fsm.db/{marker}…)";
@@ -118,6 +118,8 @@ internal static class PebbleFolder
     public static bool IsUnfinished(DiskImage image, DiskFile file) =>
         (Places.IsInScratchStore(file.Path) || IsOutside(image, file))
         && TableFile.IsTable(file) && UnfinishedTable.Is(file);
+
+    public static bool IsOptions(DiskFile file) => file.Name.StartsWith(Settings, StringComparison.Ordinal);
 
     /// <summary>Checks whether a file is a store manifest that fails to parse.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sqlite;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -13,5 +14,9 @@ internal sealed class SqliteRows(DiskImage image, DiskFile database, DiskFile? w
 
     protected override IEnumerable<(long Offset, string Reason)> DamageSeen => _store.Damage;
 
-    public override IEnumerable<StoredRow> Read() => _store.Rows().Select(found => found.Row);
+    public override IEnumerable<StoredRow> Read()
+    {
+        var codec = StoreKeys.FindDeclared(Image, File) ?? KeyCodec.Plain;
+        return _store.Rows().Select(found => found.Row.Decode(codec));
+    }
 }

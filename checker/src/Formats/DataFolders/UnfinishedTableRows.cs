@@ -15,5 +15,9 @@ internal sealed class UnfinishedTableRows(DiskImage image, DiskFile file, DiskFi
 
     protected override IEnumerable<(long Offset, string Reason)> DamageSeen => [];
 
-    public override IEnumerable<StoredRow> Read() => UnfinishedTable.CandidateRows(table, start);
+    public override IEnumerable<StoredRow> Read()
+    {
+        var codec = StoreKeys.Choose(Image, File, UnfinishedTable.CandidateRows(table, start).Select(row => row.Key));
+        return UnfinishedTable.CandidateRows(table, start).Select(row => row.Decode(codec));
+    }
 }

@@ -32,7 +32,7 @@ internal sealed class SqliteStore(DiskFile database, DiskFile? wal)
         {
             var columns = new List<ReadOnlyMemory<byte>?>();
             if (SqliteRecord.TryRead(cell.Payload, columns) && columns is [{ } key, { } value])
-                yield return (StoredRow.Read(key, value, cell.Offset), cell.Scattered);
+                yield return (new StoredRow(key, value, cell.Offset), cell.Scattered);
             else
                 Damage.Add((cell.Offset, "a row does not hold a key and a value"));
         }

@@ -19,7 +19,7 @@ internal static class DataPaths
 
     public const string Store = "fsm.db", RestoreLock = $"{Store}.restore.lock";
 
-    /// <summary>The file in a store that declares the encoding of its keys. Older builds write none.</summary>
+    /// <summary>The file in a store that declares its <see cref="KeyCodec"/>. Older builds write none.</summary>
     public const string StoreFormat = "ELASTICKV-MVCC-FORMAT";
 
     /// <summary>The beginnings of the names of folders in which a node builds a store, or sets one aside.</summary>

@@ -14,6 +14,7 @@ internal enum RowFamily
 
     /// <summary>A row written outside the Raft log, such as an S3 chunk pushed by a peer.</summary>
     Local,
+
     /// <summary>The node's own replicated state, which has a fixed version and is overwritten in place.</summary>
     State,
 

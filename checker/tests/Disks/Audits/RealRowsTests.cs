@@ -159,7 +159,8 @@ internal sealed class RealRowsTests
         [.. RowSources.Of(cut.Disk.Image).SelectMany(source => source.Read()).Where(row => row.Kind == RowKind.Version)];
 
     private static void Remove(RealCut cut, Func<StoredRow, bool> isLost) =>
-        cut.Disk.Store(batches => batches.ForEach(batch => batch.RemoveAll(operation => isLost(PebbleRows.RowOf(operation)))));
+        cut.Disk.Store(batches => batches.ForEach(
+            batch => batch.RemoveAll(operation => isLost(new(operation.Key, operation.Value, 0)))));
 
     private static IEnumerable<(string Kind, string? Key)> Violations(CheckResult result) =>
         result.Findings.Where(found => !found.IsDoubt).Select(found => (found.Kind, found.Key));

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Disks.Replicas;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
@@ -83,7 +82,7 @@ internal sealed class CollectionCheckerTests
             .ToLookup(KeyOf, row => row.CommitTimestamp, StringComparer.Ordinal);
         cut.Disk.Store(batches =>
         {
-            batches.ForEach(batch => batch.RemoveAll(operation => IsRemoved(PebbleRows.RowOf(operation))));
+            batches.ForEach(batch => batch.RemoveAll(operation => IsRemoved(new(operation.Key, operation.Value, 0))));
             batches.RemoveAll(batch => batch.Count == 0);
         });
         cut.Disk.Put(Sketch.Meta("min_retained_ts", newest.Max(versions => versions.Max())));

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Accounts;
+using Elastickv.Jepsen.Checker.Tests.Forge;
 using static Elastickv.Jepsen.Checker.Tests.Forge.RawBytes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Formats.Accounts;
@@ -9,6 +10,12 @@ internal sealed class SmallFilesTests
     [TestCase("raft-engine.tmp", "etcd\n", true, false)]
     [TestCase("raft-engine", "etcd", false, true)]
     [TestCase("raft-engine.tmp", "et", false, false)]
+    [TestCase("raft-engine", "etcd+m1b\n", true, false)]
+    [TestCase("raft-engine", "etcd+m1b\nsecret", false, true)]
+    [TestCase(ComparableRows.Marker, ComparableRows.Format, true, false)]
+    [TestCase(ComparableRows.Marker, "{}", false, true)]
+    [TestCase("restart-header.v1", "0123456789abcdef0123456789abcdef", true, false)]
+    [TestCase("restart-header.v1", "0123456789abcdef0123456789abcdef0", false, false)]
     [TestCase("etcd-raft-peers.bin", "x", false, true)]
     [TestCase("1.snap", "x", false, false)]
     [TestCase("other", "a=b", false, false)]

@@ -32,5 +32,16 @@ internal sealed class StoreMetaTests
         return $"{meta.AppliedIndex},{meta.LastCommitTimestamp},{meta.MinimumRetainedTimestamp},{meta.RetainsAll}";
     }
 
+    [TestCase("pending_min_retained_ts", "02000000 016b", ExpectedResult = 5UL)]
+    [TestCase("pending_min_retained_ts", "02000000 016b 016b", ExpectedResult = 5UL)]
+    [TestCase("pending_min_retained_ts", "03000000 016b", ExpectedResult = null)]
+    [TestCase("min_retained_ts", "02000000 016b", ExpectedResult = null)]
+    public ulong? Only_the_pending_mark_may_carry_the_collectors_cursor(string name, string cursor)
+    {
+        var (row, meta) = (Note(name, [.. Little(5), .. Hex(cursor)]), new StoreMeta());
+        meta.Take(row);
+        return StoreMeta.IsLegal(row) ? meta.RetentionMark : null;
+    }
+
     private static StoredRow Note(string name, byte[] value) => new(Utf8("_meta_" + name), value, 0);
 }
