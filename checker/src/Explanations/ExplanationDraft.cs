@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// Generates the matching rules of a known-issue entry from an observed failure. They accept no more findings than
 /// were seen, and name a fault only if nothing else tells the bug from others.
 /// </summary>
-internal static class ExplanationDraft
+internal static partial class ExplanationDraft
 {
     /// <summary>
     /// Drafts known-issue rules that cover all occurrences of one bug. Returns none if it can be matched only by
@@ -77,6 +77,7 @@ internal static class ExplanationDraft
             Signature = [part.Signature],
             Checker = checker,
             Message = message,
+            File = isNarrow ? DraftFolders(part, occurrences) : null,
             When = trigger,
             WithEffects = isAnomaly,
             AtMost = bounds < DraftBounds.Signature && !isSample ? Math.Max(1, most) : null,
@@ -97,6 +98,22 @@ internal static class ExplanationDraft
         var names = first.Select(one => Regex.Escape(one.Subject!).Replace("\\ ", " ", StringComparison.Ordinal));
         return isNamed ? string.Join('|', names.Distinct(StringComparer.Ordinal)) : null;
     }
+
+    /// <summary>
+    /// Returns a pattern for the folders of a leak whose signature names no place, with any number in their names.
+    /// Null for other findings.
+    /// </summary>
+    private static string? DraftFolders(CausePart part, IReadOnlyList<CauseOccurrence> occurrences)
+    {
+        var folders = occurrences.Select(one => Path.GetFileName(Path.GetDirectoryName(one.Cause.First.File))).ToList();
+        if (!part.Signature.EndsWith(": other-files", StringComparison.Ordinal) || folders.Exists(string.IsNullOrEmpty))
+            return null;
+        var names = folders.Select(folder => Digits().Replace(Regex.Escape(folder!), "[0-9]+"));
+        return $"(^|/)({string.Join('|', names.Distinct(StringComparer.Ordinal))})/";
+    }
+
+    [GeneratedRegex("[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Digits();
 
     private static bool IsStop(CausePart part) => part.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal);
 }

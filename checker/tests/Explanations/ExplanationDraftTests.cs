@@ -73,6 +73,18 @@ internal sealed class ExplanationDraftTests
         Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }
 
+    [TestCase("data/n2/fsm.db-restore-27/000009.sst", ExpectedResult = true)]
+    [TestCase("data/n1/fsm.db-migrate-1/000005.sst", ExpectedResult = false)]
+    public bool The_draft_of_a_leak_among_other_files_covers_only_folders_of_its_kind(string file)
+    {
+        var leak = new Finding("canary-leak", "") { Node = "n1", File = "data/n1/fsm.db-restore-1/000005.sst" };
+        var cause = new RunSketch().Found("canary-scan", leak).Causes().Single();
+
+        var draft = (FindingsExplanation)ExplanationDraft.Create([new(cause, [])], _ => DraftBounds.Narrow).Single();
+
+        return UserPatterns.Get(draft.File!).IsMatch(file);
+    }
+
     private static ImmutableArray<IssueExplanation> Draft(params RunSketch[] runs) => ExplanationDraft.Create(
         [.. runs.Select(run => new CauseOccurrence(run.Explain().Causes.Single(), run.Run.Timeline))],
         _ => DraftBounds.Narrow);

@@ -124,9 +124,7 @@ internal sealed partial class InitCommand
         if (!isWritten)
             return ["To change its jobs, replace it and any edits in it:", $"{replace} {string.Join(',', jobs)}"];
 
-        var costs = WorkflowTemplate.ListCosts(jobs).Concat(jobs.Contains("fixed")
-            ? ["The job fixed tests nothing until you record a fix with known-issue --fixed, or add a reproduction."]
-            : []).Concat(WorkflowTemplate.HasCheck(jobs)
+        var costs = WorkflowTemplate.ListCosts(jobs).Concat(WorkflowTemplate.HasCheck(jobs)
             ? [$"To block merges, require the status check \"{WorkflowTemplate.Check}\" in the branch's rules."]
             : []);
         if (parsed.GetValue(_jobs) is null)

@@ -63,6 +63,19 @@ internal sealed class CampaignStagesTests
     }
 
     [TestCase("", false)]
+    [TestCase("gone", ExpectedResult = true)]
+    [TestCase("stale-leader", ExpectedResult = false)]
+    public async Task<bool> A_complete_campaign_names_an_entry_whose_scenario_is_gone(string scenario)
+    {
+        using var folder = new TestFolder();
+        var (file, list) = (folder.At("one.json"), folder.At("list.json"));
+        await File.WriteAllTextAsync(file, """{"complete": true, "parts": [{"scenarios": ["rollout-quiet"]}]}""");
+        await File.WriteAllTextAsync(
+            list, $$"""{"id": "X", "link": "", "signature": "a", "scenario": "{{scenario}}"}""");
+
+        return (await PlanAsync(file, $"--known-issues={list}")).Contains("Warning: X names", StringComparison.Ordinal);
+    }
+
     [TestCase("\"complete\": true,", true)]
     [TestCase("\"complete\": true, \"known-scenarios\": false,", false)]
     [TestCase("\"known-scenarios\": true,", true)]
@@ -74,7 +87,7 @@ internal sealed class CampaignStagesTests
 
         Assert.That(
             await PlanAsync(file, "--known-issues=elastickv"),
-            Does.Match(adds ? "added for known bugs.*compaction-then-restart" : ": 1 run,"));
+            Does.Match(adds ? "added for known bugs.*restart-after-bootstrap" : ": 1 run,"));
     }
 
     [TestCase("pull-request", false, ExpectedResult = "cost")]

@@ -12,16 +12,16 @@ namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 [TestFixture]
 internal sealed class FixedBugTests
 {
-    [TestCase(true, ExpectedResult = "rollout-quiet duplicate-forward u-63")]
+    [TestCase(true, ExpectedResult = "rollout-quiet duplicate-forward u-61")]
     [TestCase(false, ExpectedResult = "rollout-quiet")]
     public string A_complete_campaign_runs_the_scenarios_of_fixed_bugs(bool isComplete)
     {
-        string[] ids = ["U-03", "U-17", "U-63", "U-70"];
-        var known = new KnownIssueChoice(KnownIssueFile.ReadShipped().RemoveAll(one => !ids.Contains(one.Id)), true);
+        string[] ids = ["U-03", "U-17", "U-61", "U-70"];
+        var known = new KnownIssueChoice(KnownIssueFile.ShippedIssues.RemoveAll(one => !ids.Contains(one.Id)), true);
         var node = Subjects.Name(Driver.Process, binary: null, image: null, commit: null);
         var subject = new CampaignSubject(new(Driver.Process, ""), MachineAbilities.OfProcesses, node)
         {
-            Known = known.WithFixed(ids) with { Sources = [KnownIssueFile.Shipped] },
+            Known = known with { Sources = [KnownIssueFile.Shipped] },
         };
         var definition = new CampaignDefinition([new() { Scenarios = ["rollout-quiet"] }]) { Complete = isComplete };
 

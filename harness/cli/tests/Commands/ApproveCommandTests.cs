@@ -1,6 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
@@ -12,7 +13,7 @@ using Elastickv.Jepsen.Workloads.Tests.Lives;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-internal sealed class ApproveCommandTests : IDisposable
+internal sealed partial class ApproveCommandTests : IDisposable
 {
     private const string Reply = "00000000000a changed redis COMMAND: 83 -> 84; example: redis: COMMAND COUNT";
 
@@ -182,6 +183,14 @@ internal sealed class ApproveCommandTests : IDisposable
         return folder;
     }
 
-    private Task<CommandLineRun> RunAsync(params string[] words) =>
-        CommandLineRun.OfAsync([.. words, "--approved-changes", Approved, "--known-issues", "elastickv"]);
+    /// <summary>The recorded builds still have the bugs that the shipped list marks as fixed.</summary>
+    private Task<CommandLineRun> RunAsync(params string[] words)
+    {
+        var list = Path.Combine(_folder, $"{Guid.NewGuid()}.list");
+        File.WriteAllText(list, FixedField().Replace(KnownIssueFile.ReadShippedText(), ""));
+        return CommandLineRun.OfAsync([.. words, "--approved-changes", Approved, "--known-issues", list]);
+    }
+
+    [GeneratedRegex("\"fixed\": \"[0-9a-f]+\",", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex FixedField();
 }

@@ -24,17 +24,34 @@ internal sealed class KnownIssueCommandTests : IDisposable
     public void Lists_combine_and_a_replay_command_selects_the_same_issues()
     {
         var mine = Write("""
-            [{"id": "U-01", "link": "replaced", "signature": "a"},
+            [{"id": "U-20", "link": "replaced", "signature": "a"},
              {"id": "M-1", "link": "", "signature": "b", "despite": ["U-03"], "scenario": "my-own-file"}]
             """);
 
-        var choice = Choose("--known-issues", "elastickv", "--known-issues", mine, "--drop-known", "U-03,U-07");
+        var choice = Choose("--known-issues", "elastickv", "--known-issues", mine, "--drop-known", "U-05,U-07");
         var replayed = Choose([.. ReplayCommand.Options(choice.RecordIn(new RunSubject("process", "node"))).Skip(2)]);
 
-        var expected = KnownIssueFile.ReadShipped().Select(issue => issue.Id).Where(id => id is not ("U-03" or "U-07"));
+        var expected = KnownIssueFile.ReadShipped().Select(issue => issue.Id).Where(id => id is not "U-05");
         Assert.That(choice.Issues.Select(issue => issue.Id), Is.EqualTo(expected.Append("M-1")));
-        Assert.That(choice.Issues.Single(issue => issue.Id == "U-01").Link, Is.EqualTo("replaced"));
+        Assert.That(choice.Issues.Single(issue => issue.Id == "U-20").Link, Is.EqualTo("replaced"));
         Assert.That(replayed.Issues.Select(issue => $"{issue}"), Is.EqualTo(choice.Issues.Select(issue => $"{issue}")));
+    }
+
+    [Test]
+    public void A_fixed_entry_is_like_a_dropped_one_and_stays_out_of_replay_commands()
+    {
+        var mine = Write("""
+            [{"id": "M-1", "link": "", "fixed": "abc123", "signature": "a", "avoid": {"commands": ["GET"]}},
+             {"id": "M-2", "link": "", "signature": "b", "avoid": {"commands": ["SET"]}}]
+            """);
+        var node = new RunSubject("process", "node");
+
+        var choice = Choose("--known-issues", mine, "--drop-known", "M-2");
+
+        Assert.That(choice.Issues, Is.Empty);
+        Assert.That(choice.Fixed.Select(issue => issue.Id), Is.EqualTo(["M-1", "M-2"]));
+        Assert.That(choice.FindAvoidances(node, scenario: null), Is.Empty);
+        Assert.That(choice.RecordIn(node).DroppedKnownIssues, Is.EqualTo(["M-2"]));
     }
 
     [TestCase("")]

@@ -190,14 +190,15 @@ internal sealed class ProjectFileTests : IDisposable
         var before = await File.ReadAllTextAsync(Project);
 
         (await RunAsync("known-issue --fixed U-20,U-700")).IsBadInput("U-700");
-        await RunAsync("known-issue --fixed u-70");
-        await RunAsync("known-issue --fixed U-70 U-03");
-        var list = await RunAsync("repro --list --drop-known U-01");
+        await RunAsync("known-issue --fixed u-97");
+        await RunAsync("known-issue --fixed U-97 U-06 U-70");
+        var list = await RunAsync("repro --list --drop-known U-05,U-70");
 
         Assert.That(
             await File.ReadAllTextAsync(Project),
-            Is.EqualTo(before.Replace("known\": []", "known\": [\"U-70\", \"U-03\"]", StringComparison.Ordinal)));
-        Assert.That(list.Output, Does.Contain("U-03 (fixed)").And.Contain("U-01 (fixed)"));
+            Is.EqualTo(before.Replace("known\": []", "known\": [\"U-97\", \"U-06\"]", StringComparison.Ordinal)));
+        Assert.That(
+            list.Output, Does.Contain("U-06 (fixed)").And.Contain("U-05 (fixed)").And.Contain("U-70 (fixed)"));
 
         Task<CommandLineRun> RunAsync(string line) =>
             CommandLineRun.OfAsync([.. line.Split(' '), "--project", Project]);

@@ -15,7 +15,7 @@ internal sealed class KnownIssuesExampleTests
     [Test]
     public void The_example_and_the_shipped_list_use_only_existing_names() => Assert.That(
         () => KnownIssueValidator.CheckNames(
-            [.. KnownIssueFile.Read(Example()), .. KnownIssueFile.ReadShipped()],
+            [.. KnownIssueFile.Read(Example()), .. KnownIssueFile.ShippedIssues],
             "lists",
             [.. ScenarioCatalogue.All.Select(scenario => scenario.Name)],
             FaultCatalogue.All),
@@ -24,15 +24,21 @@ internal sealed class KnownIssuesExampleTests
     [Test]
     public void Every_bug_is_shipped()
     {
-        var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id[0] != 'U');
+        var bugs = KnownIssueFile.ShippedIssues.RemoveAll(issue => issue.Id[0] != 'U');
 
         var numbers = Enumerable.Range(1, 100).Except([60, 84, 89]);
         Assert.That(bugs.Select(bug => bug.Id), Is.SupersetOf(numbers.Select(number => $"U-{number:00}")));
         Assert.That(bugs.Where(bug => bug.Harms.IsEmpty || bug.Needs is null || bug.Source.IsEmpty), Is.Empty);
-        Assert.That(
-            bugs.Where(bug => bug is { Signature.IsEmpty: true, Quarantine: null, Explanations.IsEmpty: false }),
-            Is.Empty);
+        Assert.That(bugs.SelectMany(bug => bug.Source), Is.All.Match(@"^[\w/]+\.go [\w.]+$"));
     }
+
+    [Test]
+    public void A_fixed_bug_excuses_and_avoids_nothing() => Assert.That(
+        KnownIssueFile.ShippedIssues.Where(issue => issue.IsFixed),
+        Is.Not.Empty.And.All.Matches<KnownIssue>(issue => issue is
+        {
+            Avoid: null, Try: null, Explanations: [], Breaks: [], Despite: [], Corrects: [],
+        }));
 
     [Test]
     public void No_shipped_issue_is_accepted_by_its_symptom() =>

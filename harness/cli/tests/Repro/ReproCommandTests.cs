@@ -68,19 +68,16 @@ internal sealed class ReproCommandTests
 
         var run = await CommandLineRun.OfAsync("repro", "--fixed", "--dry-run", "--project", folder.At("p.json"));
 
-        Assert.That(run.Output.Split('\n'), Has.Exactly(2).Contains(" runs "), run.Error);
-        Assert.That(run.Output, Does.Contain("u-97.txt").And.Contain("own.txt"));
+        Assert.That(run.Output, Does.Contain("runs u-97.txt").And.Contain("runs u-70.txt").And.Contain("own.txt"));
+        Assert.That(run.Output, Does.Not.Contain("u-20.txt").And.Not.Contain(".json"), "open bugs and scenarios");
+        Assert.That(run.Output, Does.Match(@"^Not tested[^#]* U-03\b"));
     }
 
     [Test]
-    public async Task A_job_without_regression_tests_and_init_say_that_it_tests_nothing()
+    public async Task A_job_without_regression_tests_says_that_it_tests_nothing()
     {
-        using var folder = new TestFolder();
+        var run = await CommandLineRun.OfAsync("repro", "--fixed", "--known-issues", "none");
 
-        var init = await CommandLineRun.OfAsync("init", folder.Path, "--workflow", "o/r@v1", "--jobs", "fixed");
-        var run = await CommandLineRun.OfAsync("repro", "--fixed", "--project", folder.At("jepsen.json"));
-
-        Assert.That(init.Output, Does.Contain("fixed tests nothing until"), init.Error);
         Assert.That(run.Output, Does.Match("(?i)warning.*Nothing was tested"), run.Error);
         Assert.That(run.Code, Is.Zero);
     }
@@ -113,6 +110,40 @@ internal sealed class ReproCommandTests
         var file = files.FindRequests(files.Issues.Single(issue => issue.Id == "U-77"))!;
 
         return file.Rows[row].Check(JsonNode.Parse(reply), "");
+    }
+
+    [TestCase("\"fixed\":\"abc123\",", "not tested", ExpectedResult = 0)]
+    [TestCase("", "not provoked", ExpectedResult = 2)]
+    [Category("Slow")]
+    public async Task<int> A_listed_fix_whose_test_cannot_run_is_only_named(string field, string result)
+    {
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(folder.At("runs.txt"), "GET k${ns} => null");
+        await File.WriteAllTextAsync(folder.At("fails.txt"), "NOSUCH k => 1");
+        await File.WriteAllTextAsync(folder.At("list.json"), $$$"""
+            [{"id":"X","link":"","fixed":"abc123","reproduction":{"run":"runs.txt"}},
+             {"id":"Y","link":"",{{{field}}}"reproduction":{"run":"fails.txt"}}]
+            """);
+
+        var run = await CommandLineRun.OfAsync(
+            "repro", "--fixed", "--known-issues", folder.At("list.json"), "--drop-known=Y",
+            "--node-binary", BuiltPrograms.Node);
+
+        Assert.That(run.Output, Does.Contain($"1 {result}"), run.Error);
+        return run.Code;
+    }
+
+    [Test]
+    public async Task A_dry_run_accepts_every_shipped_reproduction()
+    {
+        var run = await CommandLineRun.OfAsync("repro", "--dry-run", "--project", "none");
+
+        Assert.That((run.Code, run.Error), Is.EqualTo((0, "")));
+        Assert.That(
+            KnownIssueFile.ShippedIssues.Where(issue =>
+                issue.ReproducedBy is { } name
+                && !run.Output.Contains($"# {issue.Id} runs {name}", StringComparison.Ordinal)),
+            Is.Empty);
     }
 
     [Test]

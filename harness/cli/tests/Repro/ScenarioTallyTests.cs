@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Repro;
 internal sealed class ScenarioTallyTests
 {
     private static readonly KnownIssue Issue =
-        KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-07") with { Tries = 8 };
+        KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-06") with { Tries = 8 };
 
     private static readonly CheckResult Passed =
         new("durable", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty);
@@ -24,7 +24,7 @@ internal sealed class ScenarioTallyTests
             Repeat(new RunVerdict([Passed]) { Issues = [new(Issue.Id) { Triggers = triggers, HasSigns = hasSigns }] }),
             Is.EqualTo((verdict, runs)));
 
-    [TestCase("U-07 link", ExpectedResult = Verdict.Invalid)]
+    [TestCase("U-06 link", ExpectedResult = Verdict.Invalid)]
     [TestCase("U-45 link", ExpectedResult = Verdict.Valid)]
     [TestCase(null, ExpectedResult = Verdict.Unknown)]
     public Verdict A_cause_counts_by_its_id_and_not_by_its_signature(string? known)

@@ -20,5 +20,5 @@ internal sealed class IssueReferenceTests
 
     [Test]
     public void Every_shipped_entry_links_to_a_description() => Assert.That(
-        KnownIssueFile.ReadShipped().Where(issue => IssueDescription.Find(issue.Link) is null), Is.Empty);
+        KnownIssueFile.ShippedIssues.Where(issue => IssueDescription.Find(issue.Link) is null), Is.Empty);
 }

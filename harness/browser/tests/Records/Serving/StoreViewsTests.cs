@@ -18,7 +18,7 @@ internal sealed class StoreViewsTests : StorePageTests
 {
     private const string Commit = "d9a031d5c0ffee00112233445566778899aabbcc";
 
-    private static readonly KnownIssue Listed = KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-14");
+    private static readonly KnownIssue Listed = KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-14");
 
     private readonly List<RunFolder> _runs = [];
 

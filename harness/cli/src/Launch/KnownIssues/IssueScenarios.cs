@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
 
@@ -17,6 +18,14 @@ internal static class IssueScenarios
             issues.Select(issue => issue.Scenario).OfType<string>().Where(IsAllowed), StringComparer.Ordinal)];
 
     public static bool IsAllowed(string name) => BuiltIn.Contains(name) || !BuiltIn.Any(other => IsNear(name, other));
+
+    /// <summary>Warns of entries whose scenario a complete campaign lacks, since it can never show their fix.</summary>
+    public static IEnumerable<string> DescribeMissing(Campaign campaign, ImmutableArray<CampaignRun> runs) =>
+        from issue in campaign.KnownIssues
+        where campaign.IsComplete && issue.Scenario is { } name && !BuiltIn.Contains(name)
+            && !runs.Any(run => run.Name == name)
+        select $"Warning: {issue.Id} names the scenario {issue.Scenario}, which is not built in or planned: "
+            + "correct the entry, or add the file to --scenarios.";
 
     /// <summary>Whether one letter was added, lost or changed, or two were swapped.</summary>
     private static bool IsNear(string one, string other)
