@@ -19,7 +19,7 @@ public sealed partial class GoFlags
     /// <summary>Whether parsing ends silently at the first argument that is no flag, as Go's does.</summary>
     internal bool IgnoresArguments { get; init; }
 
-    /// <param name="type">Go's name of the type: bool, string, int, uint or duration.</param>
+    /// <param name="type">Go's name of the type: bool, string, int, uint, float, duration or value.</param>
     internal void Add(string name, string type, string defaultValue, string usage) =>
         _flags.Add(name, new Flag(name, defaultValue, usage, type == "bool") { Type = type });
 

@@ -15,6 +15,7 @@ public sealed class UpstreamProfileTests
         Assert.That(
             usage.ToString().Split('\n').Where(line => line.StartsWith("  -", StringComparison.Ordinal)),
             Is.EqualTo(recorded.Select(flag => flag[1] == "bool" ? $"  -{flag[0]}" : $"  -{flag[0]} {flag[1]}")));
+        recorded.RemoveAll(flag => flag is [_, _]);
         Assert.That(recorded.Select(flag => UpstreamFlags.Create().String(flag[0])),
             Is.EqualTo(recorded.Select(flag => flag[2])));
     }

@@ -4,7 +4,10 @@ using Elastickv.Node.Tests.Upstream;
 
 namespace Elastickv.Node.Tests.Transcripts;
 
-/// <summary>One request to the real elastickv (d9a031d) and its reply.</summary>
+/// <summary>
+/// One request to the real elastickv and its reply. It was recorded from d9a031d, and corrected where the source of
+/// 1b8cafce2 answers otherwise.
+/// </summary>
 internal sealed record TranscriptLine(JsonNode Json)
 {
     /// <summary>Its number in the whole recording, of which the tests hold a cut.</summary>

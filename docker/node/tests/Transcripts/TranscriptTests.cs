@@ -4,9 +4,8 @@ namespace Elastickv.Node.Tests.Transcripts;
 
 /// <summary>
 /// Holds the upstream profile to what the real elastickv answered. The recordings in <c>Upstream/Transcripts</c> are
-/// cut
-/// to the kinds of request that a workload or fault sends, and the lines around them that need nothing else. Each goes
-/// through its cases at the leader and again at a follower. The bugs that the replies show are planted.
+/// cut to the kinds of request that a workload or fault sends, and the lines around them that need nothing else. Each
+/// goes through its cases at the leader and again at a follower. Replies that show an open bug are excluded.
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
 public sealed class TranscriptTests
@@ -19,6 +18,11 @@ public sealed class TranscriptTests
         ("redis", [106, 1308], "U-20: a name given twice is counted twice"),
         ("redis", [344, 1546],
             "no U-number: an emptied list still exists, so DEL counts it; no workload reads that count"),
+        ("redis-scripts", [28], "U-36: a failed RPOPLPUSH in a script loses its element"),
+        ("dynamodb-more", [64, 66, 67, 156, 158, 159], "U-33: every segment of a Scan returns the whole table"),
+        ("dynamodb-more", [86, 87, 178, 179], "U-21: a missing attribute equals every value"),
+        ("dynamodb-more", [91, 92, 183, 184], "U-34: a negative number is not subtracted"),
+        ("sqs-more", [23, 30, 58, 70, 75, 150, 157, 185, 197, 202], "U-32: a partitioned queue counts no messages"),
         ("sqs", [36, 165], "the message has attributes, which this node lacks and no workload sends"),
         ("dynamodb-more", [33, 34, 36, 125, 126, 128], "this node refuses an empty or mistyped index key"),
         ("dynamodb-more", [79, 171], "this node lacks ReturnValuesOnConditionCheckFailure"),
@@ -76,7 +80,6 @@ public sealed class TranscriptTests
         }
     }
 
-    /// <summary>The real node panics here (U-01), so this was recorded from a build with that bug fixed.</summary>
     [Test]
     public async Task Scan_and_script_replies_are_the_recorded_ones()
     {

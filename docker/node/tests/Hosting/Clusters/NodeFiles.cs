@@ -43,7 +43,8 @@ internal static class NodeFiles
         var keys = new Keystore();
         foreach (var (id, key) in (new SidecarFile(cluster.SidecarPath(index)).Read() ?? Sidecar.Empty).Keys)
             keys.Set(id, kek.Unwrap(key.Wrapped.AsSpan()));
-        return new ValueSealer(keys) { StoredKey = key => cluster.Options(index).KeyFormat.Encode(key) };
+        var format = cluster.Adjust(cluster.Options(index)).KeyFormat;
+        return new ValueSealer(keys) { StoredKey = key => format.Encode(key) };
     }
 
     private readonly record struct Reader(VersionOpener Opener, SortedDictionary<string, string> Found) : IRowVisitor

@@ -55,6 +55,23 @@ public sealed class UpstreamErrorsTests
     }
 
     [Test]
+    public async Task A_split_is_refused_unless_it_is_allowed()
+    {
+        await using var cluster = new TestCluster(1) { Adjust = options => options with { AllowsSplits = false } };
+        await cluster.StartAllAsync();
+        using var rpc = new RpcClient();
+
+        var error = await Assert.ThrowsAsync<RpcException>(() => rpc.CallAsync(
+            cluster.Address(0),
+            (calls, options) => new Distribution.DistributionClient(calls).SplitRangeAsync(new(), options),
+            Limit,
+            CancellationToken.None));
+
+        Assert.That(error!.Code, Is.EqualTo(RpcCode.Unauthenticated));
+        Assert.That(error.Message, Does.EndWith("split migration requires a configured migration token"));
+    }
+
+    [Test]
     public async Task A_failed_decryption_is_shown_by_Redis_logged_by_S3_and_SQS_and_counted_for_all()
     {
         const string Hidden = "\"message\":\"internal error\"";
@@ -103,7 +120,8 @@ public sealed class UpstreamErrorsTests
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         using var request = new HttpRequestMessage(
             new HttpMethod(line.Split(' ')[0]), $"http://127.0.0.1:{port}{line.Split(' ')[1]}");
-        request.Headers.Add("X-Amz-Target", target);
+        if (target.Length > 0)
+            request.Headers.Add("X-Amz-Target", target);
         request.Content = new StringContent(body);
         using var response = await http.SendAsync(request);
         return await response.Content.ReadAsStringAsync();

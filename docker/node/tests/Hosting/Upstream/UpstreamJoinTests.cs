@@ -67,21 +67,19 @@ public sealed class UpstreamJoinTests
         await using var cluster = new TestCluster(1, joiners: 1) { Adjust = Recordings.AsUpstream };
         await cluster.StartAllAsync();
         using var members = new MembershipClient(cluster);
-        var refused = Throws.TypeOf<RpcException>().With.Message.EqualTo(
+        var refused =
             $"probe transaction attempt capability peer {cluster.Address(1)}: rpc error: code = Unavailable desc = "
             + $"connection error: desc = \"transport: Error while dialing: dial tcp {cluster.Address(1)}: connect: "
-            + "connection refused\"");
+            + "connection refused\"";
 
-        await Assert.ThatAsync(() => members.AddLearnerAsync(1), refused);
-        await Assert.ThatAsync(() => members.AddVoterAsync(1), refused);
+        Assert.That(await RefusalAsync(members.AddLearnerAsync(1)), Is.EqualTo(refused));
+        Assert.That(await RefusalAsync(members.AddVoterAsync(1)), Is.EqualTo(refused));
         await cluster.StartAsync(1);
         var added = await members.AddLearnerAsync(1);
         await cluster.AppliedEverywhereAsync((await cluster.SetAsync("k", "v")).Index);
         var snapshot = cluster[0].Consensus.Status.LastSnapshotIndex;
         await cluster.StopAsync(1);
-        await Assert.ThatAsync(
-            () => members.PromoteAsync(1, added),
-            Throws.TypeOf<RpcException>().With.Message.StartsWith("probe transaction attempt capability peer"));
+        Assert.That(await RefusalAsync(members.PromoteAsync(1, added)), Does.StartWith("probe transaction attempt"));
         await members.RemoveAsync(1);
 
         Assert.That(snapshot, Is.AtLeast(added));
@@ -201,6 +199,9 @@ public sealed class UpstreamJoinTests
         await cluster.SetAsync("old", "v");
         return cluster;
     }
+
+    private static async Task<string> RefusalAsync(Task call) =>
+        (await Assert.ThrowsAsync<RpcException>(() => call))!.Message;
 
     private static string Outcome(JsonNode reply) =>
         $"{reply["code"]} {Recordings.Normalize((string?)reply["message"] ?? "")}";
