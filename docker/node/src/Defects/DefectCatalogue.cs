@@ -166,6 +166,8 @@ internal static class DefectCatalogue
         new KekKeptOnDisk(),
         new KeyServiceFailsOpen(),
         new RawForwardUnchecked(),
+        new LostSidecarAccepted(),
+        new BacklogLostInReplay(),
         new FirstSnapshotForgotten(),
         new SnapshotSuccessUnreported(),
         new SubscriberPanic(),

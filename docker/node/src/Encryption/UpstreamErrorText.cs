@@ -149,8 +149,8 @@ internal static class UpstreamErrorText
         ErrorFacts.StaleEpoch stale =>
             $"writer-registry local_epoch rollback at dek_id={stale.KeyId} full_node_id=0x{stale.Node:x} (existing "
             + $"last_seen={stale.Registered}, incoming={stale.Epoch}): {ApplyFailed}",
-        ErrorFacts.Key key when root.Error == KeyConflict =>
-            $"keystore set {kind} DEK: key_id={key.Id}: encryption: key_id already loaded with different key material",
+        _ when root.Error == KeyConflict =>
+            $"{kind} DEK material: encryption: DEK material must not be reused across identities or purposes",
         ErrorFacts.MissingSidecar missing =>
             $"read sidecar for {missing.Step}: encryption: read sidecar \"{sidecar}\": open {sidecar}: no such file "
             + "or directory",

@@ -36,7 +36,11 @@ public sealed partial class DefectCatalogueTests
     [Test]
     public void Each_defect_changes_one_seam_except_for_the_listed_ones()
     {
-        string[] onlyWatchAtSecond = ["spill-file", "values-in-journal", "nonce-count-per-term", "forwarded-writes-clear", "restored-clear", "snapshot-clear"];
+        string[] onlyWatchAtSecond =
+        [
+            "spill-file", "values-in-journal", "nonce-count-per-term", "forwarded-writes-clear", "restored-clear",
+            "snapshot-clear", "backlog-lost-in-replay",
+        ];
         string[] needTheirOccasionAtSecond =
         [
             "barrier-left-shut",
@@ -50,7 +54,8 @@ public sealed partial class DefectCatalogueTests
         Assert.That(
             DefectCatalogue.All.Where(defect => defect.Id[0] != 'U').Select(
                 defect => (defect.Name, Seams: Changed(defect).Count())).Where(defect => defect.Seams != 1),
-            Is.EquivalentTo(onlyWatchAtSecond.Concat(needTheirOccasionAtSecond).Select(name => (name, 2))));
+            Is.EquivalentTo(onlyWatchAtSecond.Concat(needTheirOccasionAtSecond).Select(name => (name, 2))
+                .Append(("lost-sidecar-accepted", 3))));
     }
 
     [Test]

@@ -28,7 +28,7 @@ internal sealed record CauseTrend(string Mechanism, string What, int Runs, RunOu
     public int Uncovered { get; init; }
 
     /// <summary>
-    /// A label such as "new", "known issue U-03", "inconclusive" (it only made runs unknown) or "unclassified" (old
+    /// A label such as "new", "known issue U-05", "inconclusive" (it only made runs unknown) or "unclassified" (old
     /// archive data).
     /// </summary>
     public string Status => KnownIssue switch

@@ -34,10 +34,6 @@ internal sealed record AdminSteps
     /// <summary>Wraps the state used to validate a joining member.</summary>
     public Func<IEncryptionState, IEncryptionState> Admitting { get; init; } = state => state;
 
-    /// <summary>Requests a joining member's capabilities.</summary>
-    public Func<ICapabilityProbe, GroupMember, CancellationToken, Task<CapabilityReport>> AskNewcomer { get; init; } =
-        (probe, newcomer, cancellationToken) => probe.ProbeAsync(newcomer.Address, cancellationToken);
-
     /// <summary>Checks that every member supports encryption before the first keys are installed.</summary>
     public Func<CapabilityCheck, CancellationToken, Task> CheckFounders { get; init; } =
         (check, cancellationToken) => check.RequireAllAsync(cancellationToken);

@@ -52,9 +52,7 @@ public sealed class EncryptionAdminService : IDisposable
         _retire = new RetireMethod(
             consensus, kept, _gate, proposer, (member, token) => steps.AskMember(probe, member, token));
         _store = new StoreMethods(kept);
-        Membership = new MembershipGate(
-            consensus, steps.Admitting(state), _gate, proposer,
-            (newcomer, token) => steps.AskNewcomer(probe, newcomer, token));
+        Membership = new MembershipGate(consensus, steps.Admitting(state), _gate, proposer, probe);
     }
 
     internal AdminSteps Steps { get; }

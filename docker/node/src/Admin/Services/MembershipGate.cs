@@ -1,3 +1,4 @@
+using Elastickv.Node.Admin.Client;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Encryption;
@@ -15,8 +16,7 @@ namespace Elastickv.Node.Admin.Services;
 /// time.
 /// </summary>
 internal sealed class MembershipGate(
-    IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer,
-    Func<GroupMember, CancellationToken, Task<CapabilityReport>> ask)
+    IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer, ICapabilityProbe probe)
 {
     /// <summary>
     /// Whether a new member without a sidecar starts from a snapshot and uses it to choose an unused nonce epoch.
@@ -26,7 +26,7 @@ internal sealed class MembershipGate(
     /// <summary>The group whose members change. The writer registry is in the default group's log.</summary>
     private IConsensus Group { get => field ?? consensus; init; }
 
-    public MembershipGate ForGroup(IConsensus group) => new(consensus, state, gate, proposer, ask) { Group = group };
+    public MembershipGate ForGroup(IConsensus group) => new(consensus, state, gate, proposer, probe) { Group = group };
 
     /// <summary>Changes the membership without capability checks. Used for removals.</summary>
     public Task<ulong> ChangeAsync(MembershipChange change, CancellationToken cancellationToken) =>
@@ -63,7 +63,7 @@ internal sealed class MembershipGate(
         CapabilityReport report;
         try
         {
-            report = await ask(candidate, cancellationToken);
+            report = await probe.ProbeAsync(candidate.Address, cancellationToken);
         }
         catch (RpcException e)
         {

@@ -14,6 +14,9 @@ internal static class Requests
             ? words
             : null;
 
+    public static bool Calls(this Request request, params string[] commands) => request.Commands.Any(command =>
+        command.Args is [var name, ..] && Array.Exists(commands, one => Ascii.EqualsIgnoreCase(name.Span, one)));
+
     /// <summary>Creates a request for another command with the same timestamp.</summary>
     public static Request With(this Request request, string command, params IEnumerable<ByteString> arguments) => new()
     {

@@ -18,16 +18,13 @@ internal static class UpstreamNodeDefects
         new BarrierKeptAfterFailure(),
         new DoubleBootstrap(),
         new SnapshotSkipsKeys(),
-        new LostSidecarAccepted(),
         new BootstrapUnchecked(),
         new SidecarPathDropped(),
         new RefusalRaisesEpoch(),
         new NewcomerWithoutKeys(),
         new OneLeaderRequired(),
-        new BacklogLostInReplay(),
         new EncryptsBeforeRegistering(),
         new DoubleRotation(),
-        new IndexZeroUnchecked(),
         new OldRegistrationRetried(),
         new RestoreRefused(),
         new CapableWithoutFlag(),
@@ -63,5 +60,12 @@ internal static class UpstreamNodeDefects
     /// <summary>
     /// Bugs of elastickv that no scenario reproduces reliably. Each is named by its issue id, such as <c>U-67</c>.
     /// </summary>
-    public static ImmutableArray<Plantable> WithoutScenario { get; } = [new UnregisteredLeader(), new IndexReadLate()];
+    public static ImmutableArray<Plantable> WithoutScenario { get; } =
+    [
+        new SidecarLostAfterSnapshot(),
+        new StoreRebuiltWithoutWrites(),
+        new IndexZeroUnchecked(),
+        new UnregisteredLeader(),
+        new IndexReadLate(),
+    ];
 }

@@ -31,7 +31,7 @@ public sealed class Keystore
             if (_keys.TryGetValue(keyId, out var present))
             {
                 if (!present.HasBytes(key))
-                    throw new EncryptionException(EncryptionError.KeyConflict, $"key_id {keyId}") { Facts = new ErrorFacts.Key(keyId) };
+                    throw new EncryptionException(EncryptionError.KeyConflict, $"key_id {keyId}");
                 return;
             }
 

@@ -183,18 +183,81 @@ public sealed class UpstreamNodeDefectsTests
     }
 
     [Test]
-    public async Task Node_without_its_sidecar_starts_and_stores_values_in_clear()
+    public async Task A_rotation_to_a_key_that_is_in_use_halts_the_node()
     {
-        await BootstrapAsync("U-12");
-        await _rollout.EnableStorageAsync();
-        await _cluster.SetAsync("k", "sealed");
-        await _cluster.StopAsync(0);
-        File.Delete(_cluster.SidecarPath(0));
-        await _cluster.StartAsync(0);
-        await _cluster.SetAsync("k", "clear");
-        await _cluster.StopAsync(0);
+        await BootstrapAsync("U-56");
+        var request = new RotateDEKRequest
+        {
+            Purpose = RotateDEKRequest.Types.Purpose.Storage,
+            NewDekId = 3,
+            WrappedNewDek = ByteString.CopyFrom(_rollout.Sidecar(0).Keys[1].Wrapped.AsSpan()),
+            ProposerNodeId = NodeIdentity.Of("n1").FullId,
+        };
+        using var rpc = new RpcClient();
+        var admin = new EncryptionAdminClient(rpc, _cluster.Address(0), TimeSpan.FromSeconds(20));
+        await Assert.ThrowsAsync<RpcException>(() => admin.RotateAsync(request, CancellationToken.None));
 
-        Assert.That(_cluster.Audit(0).Clear, Is.Positive);
+        Assert.That(await LastLineAsync(0), Does.EndWith(
+            "kv/fsm: apply rotation: applier: rotation DEK material: encryption: DEK material must not be reused "
+            + "across identities or purposes"));
+    }
+
+    [Test]
+    public async Task A_bad_sidecar_is_refused_until_a_snapshot_is_newer_than_the_last_key_change(
+        [Values("U-12", "U-40")] string defect, [Values] bool hasSnapshot)
+    {
+        await StartAsync(defect, hasSnapshot ? 20UL : null);
+        await _rollout.BootstrapAsync(1, 2);
+        await _rollout.EnableStorageAsync();
+        var written = (await _cluster.SetAsync("k", "sealed")).Index;
+        while (hasSnapshot && _cluster[0].Consensus.Status.LastSnapshotIndex < written)
+            await _cluster.SetAsync("k", "sealed");
+        await _cluster.StopAsync(0);
+        if (defect == "U-12")
+            File.Delete(_cluster.SidecarPath(0));
+        else
+            new SidecarFile(_cluster.SidecarPath(0)).Write(_rollout.Sidecar(0) with { RaftAppliedIndex = 0 });
+
+        if (!hasSnapshot)
+        {
+            Assert.That(await RefusalAsync(), Does.Contain("publication is incomplete"));
+            return;
+        }
+
+        await _cluster.StartAsync(0);
+        await _cluster.SetAsync("k", "next");
+        await _cluster.StopAsync(0);
+        if (defect == "U-12")
+            Assert.That(_cluster.Audit(0).Clear, Is.Positive);
+    }
+
+    [Test]
+    public async Task The_replay_drops_writes_only_into_a_deleted_store([Values] bool isDeleted)
+    {
+        await StartAsync("U-24");
+        await _cluster.SetAsync("k", "v");
+        await _cluster.SetAsync("k", "v");
+        await _cluster.StopAsync(0);
+        if (isDeleted)
+            Directory.Delete(Path.Combine(_cluster.Options(0).DataDirectory, "fsm.db"), recursive: true);
+
+        await _cluster.StartAsync(0);
+
+        Assert.That(_cluster.RunningValues(0), isDeleted ? Is.Empty : Is.Not.Empty);
+    }
+
+    [Test]
+    public async Task Newcomer_after_the_storage_cutover_halts_for_an_unknown_key()
+    {
+        await BootstrapAsync("U-18");
+        await _rollout.EnableStorageAsync();
+        await _cluster.SetAsync("k", "v");
+        await _cluster.StartAsync(1);
+        await _members.AddLearnerAsync(1);
+
+        Assert.That(
+            await LastLineAsync(1),
+            Does.EndWith("engine stopped: store: decrypt value: key_id=1: encryption: unknown key_id"));
     }
 
     [Test]
@@ -277,12 +340,17 @@ public sealed class UpstreamNodeDefectsTests
         await _rollout.BootstrapAsync(1, 2);
     }
 
-    private async Task StartAsync(string defects)
+    private async Task StartAsync(string defects, ulong? snapshotCount = null)
     {
         _cluster = new TestCluster(1, joiners: 1)
         {
             IsCapable = true,
-            Adjust = Recordings.AsUpstream,
+            Adjust = options =>
+            {
+                options = Recordings.AsUpstream(options);
+                var count = snapshotCount ?? options.Tuning.SnapshotCount;
+                return options with { Tuning = options.Tuning with { SnapshotCount = count } };
+            },
             Seams = DefectCatalogue.Plant([.. defects.Split(',')]),
         };
         (_rollout, _members) = (new RolloutClient(_cluster), new MembershipClient(_cluster));

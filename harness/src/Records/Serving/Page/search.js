@@ -43,7 +43,7 @@ export function parseSearch(text, runs) {
 
 /**
  * The start of a word is enough for a commit or digest, and for a word that is still being typed. A number must be
- * whole, so that U-14 never finds U-140.
+ * whole, so that U-13 never finds U-130.
  * @param {string} word
  * @param {Run[]} runs
  * @returns {(run: Run) => boolean}

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 internal sealed class HaltingCallsProposed() : Defect("halting-calls-proposed", "U-56")
 {
     public override string Summary =>
-        "A stale or colliding registration, an unusable key or a late bootstrap is proposed; all nodes halt.";
+        "A stale or colliding registration, an unusable or reused key or a late bootstrap is proposed; all nodes halt.";
 
     public override Detector FoundBy => new("halting-call", "probes");
 

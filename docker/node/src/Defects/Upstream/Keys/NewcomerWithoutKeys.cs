@@ -1,39 +1,46 @@
-using Elastickv.Node.Admin.Client;
-using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Seams;
-using Elastickv.Node.StateMachine.Writers;
-using Elastickv.Proto;
+using Elastickv.Node.Snapshots;
+using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
-/// <summary>
-/// Defect: a new member starts from a snapshot without keys. The leader registers it at epoch 0 with no capability
-/// check.
-/// </summary>
+/// <summary>Defect: a new member starts from a snapshot without keys.</summary>
 internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U-18")
 {
     public override string Summary =>
-        "A node that joins after the bootstrap never gets the keys. It stores cleartext or drops writes, and the "
-        + "original members halt once it becomes leader.";
+        "A node that joins after the bootstrap never gets the keys. It halts at an encrypted row or at the "
+        + "storage cutover, and drops encrypted entries.";
 
     public override Detector FoundBy => new("learner-joins-late", "refusals");
 
     public override IEnumerable<Defect> Includes => [new KeylessApply(), new StrangersRegistered()];
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with
-    {
-        JoinerSnapshots = IgnoreKeys,
-        Admin = seams.Admin with { AskNewcomer = Assume },
-    };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { JoinerSnapshots = IgnoreKeys };
 
     private static SnapshotSteps IgnoreKeys(SnapshotSteps steps) => steps with
     {
-        Judge = (snapshot, cipher) => cipher is { Sidecar.IsBootstrapped: true } ? steps.Judge(snapshot, cipher) : null,
+        Judge = (snapshot, cipher) =>
+        {
+            if (cipher is { Sidecar.IsBootstrapped: true })
+                return steps.Judge(snapshot, cipher);
+
+            // A returned error would make the node fetch the leader's keys.
+            var rows = default(HaltAtEncryptedRow);
+            FsmSnapshotReader.Scan(snapshot, ref rows);
+            return null;
+        },
     };
 
-    private static Task<CapabilityReport> Assume(
-        ICapabilityProbe probe, GroupMember newcomer, CancellationToken cancellationToken) =>
-        Task.FromResult(
-            new CapabilityReport { EncryptionCapable = true, FullNodeId = NodeIdentity.Of(newcomer.Id).FullId });
+    private readonly struct HaltAtEncryptedRow : IRowVisitor
+    {
+        public bool Visit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
+        {
+            if (!RowKey.IsVersion(key) || !ValueHeader.Parse(value).IsEncrypted)
+                return true;
+            var id = Envelope.Split(value[ValueHeader.Size..]).KeyId;
+            throw new InvalidDataException($"store: decrypt value: key_id={id}: encryption: unknown key_id");
+        }
+    }
 }

@@ -4,7 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Defect: without <c>--encryptionSidecarPath</c>, a node does not detect that its disk is encrypted.
+/// Defect: without <c>--encryptionSidecarPath</c>, a node does not detect that its disk is encrypted. The
+/// profile's checkpoint still refuses it until a snapshot is newer than the last key change.
 /// </summary>
 internal sealed class SidecarPathDropped() : Defect("sidecar-path-dropped", "U-15")
 {

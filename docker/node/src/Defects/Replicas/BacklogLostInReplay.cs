@@ -6,13 +6,13 @@ using Elastickv.Node.Seams;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.Storage.Mvcc;
 
-namespace Elastickv.Node.Defects.Upstream.Restarts;
+namespace Elastickv.Node.Defects.Replicas;
 
 /// <summary>
-/// Defect: a node killed while applying a backlog loses writes. The real elastickv does so by replaying its log before
-/// loading its routes. A marker file tells such a kill from a power loss, which also causes a replay.
+/// Defect: a node killed while applying a backlog loses writes. A marker file tells such a kill from a power loss,
+/// which also causes a replay.
 /// </summary>
-internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "U-24")
+internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "D-182")
 {
     private static readonly TimeSpan BacklogTime = TimeSpan.FromSeconds(0.5);
 
@@ -27,7 +27,7 @@ internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "
     public override IEnumerable<string> Wraps => [nameof(NodeSeams.Loop)];
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        AddFilters(seams, Watch) with { Commands = executor => new Routeless(executor) };
+        AddFilters(seams, Watch) with { Commands = executor => new Dropping(executor) };
 
     private static LoopFilters Watch(LoopContext context)
     {
@@ -49,7 +49,7 @@ internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "
         }
     }
 
-    private sealed class Routeless(ICommandExecutor executor) : ICommandExecutor
+    private sealed class Dropping(ICommandExecutor executor) : ICommandExecutor
     {
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction)
         {
@@ -60,11 +60,8 @@ internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "
                 Thread.Sleep(BacklogTime);
             }
 
-            var fails = isLost && request.Commands.Any(NeedsRoutes);
+            var fails = isLost && request.Calls("SET", "INCR", "HSET");
             return executor.Execute(request, fails ? new DroppedWrites(transaction) : transaction);
         }
-
-        private static bool NeedsRoutes(Command command) =>
-            command.Args is [var name, ..] && name.ToStringUtf8().ToUpperInvariant() is "SET" or "INCR" or "HSET";
     }
 }

@@ -1,12 +1,13 @@
+using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Seams;
 
-namespace Elastickv.Node.Defects.Upstream.Keys;
+namespace Elastickv.Node.Defects.Start;
 
 /// <summary>
 /// Defect: a node without its key file skips the startup checks, except the one for Raft log encryption in its newest
 /// snapshot.
 /// </summary>
-internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "U-12")
+internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "D-84")
 {
     public override string Summary =>
         "A node starts without its sidecar, then stores cleartext, skips encrypted entries or halts at the next "
