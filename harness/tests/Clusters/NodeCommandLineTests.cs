@@ -113,9 +113,7 @@ internal sealed class NodeCommandLineTests
         var tuning = new NodeTuning { SnapshotCount = 500, ElectionTimeout = TimeSpan.FromSeconds(0.3) };
 
         Assert.That(
-            NodeCommandLine.Environment(tuning)
-                .Where(variable => variable.Key.StartsWith("ELASTICKV_RAFT_", StringComparison.Ordinal))
-                .Select(variable => $"{variable.Key}={variable.Value}"),
+            tuning.Variables().Select(variable => $"{variable.Key}={variable.Value}"),
             Is.EquivalentTo(new[] { "ELASTICKV_RAFT_SNAPSHOT_COUNT=500", "ELASTICKV_RAFT_ELECTION_MS=300", "ELASTICKV_RAFT_HEARTBEAT_MS=50" }));
     }
 

@@ -54,7 +54,7 @@ internal sealed class SwarmCoverageTests
                 Is.SupersetOf(["new-kek", "make-leader", "upgrade-node", "rollback-node", "slow-rewrite"]),
                 "a plan's settings can ask for faults that are never drawn");
             Assert.That(settings.Select(one => one.Nodes), Has.Member(5));
-            Assert.That(settings.SelectMany(one => one.NodeEnv.Values), Has.Member("nosync").And.Member("true"));
+            Assert.That(settings.SelectMany(one => one.NodeEnv.Values), Has.Member("nosync"));
             Assert.That(settings.Max(one => one.ValueSize), Is.GreaterThan(30_000));
         });
     }

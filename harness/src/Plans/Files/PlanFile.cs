@@ -87,17 +87,31 @@ internal static class PlanFile
         Converters = { new FaultConverter(faults), new SecondsConverter(), new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower, allowIntegerValues: false) },
     };
 
+    /// <summary>Returns the plan without the <see cref="RemovedNames"/>; null if it has none.</summary>
+    private static JsonNode? FindMigrated(ReadOnlySpan<byte> json, JsonSerializerOptions options)
+    {
+        try
+        {
+            var root = JsonSerializer.Deserialize<JsonNode>(json, options);
+            return RemovedNames.Migrate(root) is [] ? null : root;
+        }
+        catch (Exception failure) when (failure is ArgumentException or InvalidOperationException)
+        {
+            // A field is given twice or is no text, which reading the plan reports.
+            return null;
+        }
+    }
+
     private static Plan Parse(ReadOnlySpan<byte> json, string source, JsonSerializerOptions options)
     {
         try
         {
             json = json.StartsWith(Encoding.UTF8.Preamble) ? json[Encoding.UTF8.Preamble.Length..] : json;
-            var root = JsonSerializer.Deserialize<JsonNode>(json, options);
 
             // The text is preferred, since only its errors have a line.
-            var plan = RemovedNames.Migrate(root) is []
-                ? JsonSerializer.Deserialize<Plan>(json, options)
-                : root.Deserialize<Plan>(options);
+            var plan = FindMigrated(json, options) is { } migrated
+                ? migrated.Deserialize<Plan>(options)
+                : JsonSerializer.Deserialize<Plan>(json, options);
             return plan ?? throw new PlanException($"{source}: is null and not a plan.");
         }
         catch (Exception exception) when (exception is JsonException or NotSupportedException && IsScenario(json))
