@@ -113,7 +113,7 @@ internal sealed class NodeCommandLineTests
         var tuning = new NodeTuning { SnapshotCount = 500, ElectionTimeout = TimeSpan.FromSeconds(0.3) };
 
         Assert.That(
-            tuning.Variables().Select(variable => $"{variable.Key}={variable.Value}"),
+            tuning.ListVariables().Select(variable => $"{variable.Key}={variable.Value}"),
             Is.EquivalentTo(new[] { "ELASTICKV_RAFT_SNAPSHOT_COUNT=500", "ELASTICKV_RAFT_ELECTION_MS=300", "ELASTICKV_RAFT_HEARTBEAT_MS=50" }));
     }
 

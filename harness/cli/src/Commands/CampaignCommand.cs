@@ -17,7 +17,7 @@ internal static class CampaignCommand
     private const string Details = $"""
         pull-request  Two rollouts, over all protocols, the best scenarios, and those of the build's features.
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
-        gate          Every scenario but soak, large-store and stalled-*, every workload, most faults, always the same.
+        gate          Most scenarios and faults, and every workload, always the same.
         soak          The scenario soak, which takes 45 minutes.
         crash-sweep   Kills an instrumented node at each disk call that it executes. A nightly does a part of this.
 
