@@ -34,10 +34,9 @@ internal sealed class GuardTableTests
 
         Assert.That(all, Has.Count.GreaterThan(15));
         Assert.That(
-            all.Where(one => LifeBugs.Find(KnownIssueFile.ShippedIssues, one.Life, one.Violation) is null)
-                .Select(one => one.Life.Parent!.Step.Name),
-            Is.EqualTo(["set storage_envelope_active false"]),
-            "1b8cafce2 refuses this start, so no bug excuses it");
+            string.Join(
+                '\n', all.Where(one => LifeBugs.Find(KnownIssueFile.ShippedIssues, one.Life, one.Violation) is null)),
+            Is.Empty);
     }
 
     [Test]
