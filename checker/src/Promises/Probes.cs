@@ -17,7 +17,7 @@ internal static class Probes
     private const string Answers = "admin-answers-true", Commands = "operator-commands";
     private const string LoggedCutover = "cutovers-match-log", Environment = "kek-from-environment";
     private const string Collision = "collid|collision|same 16-bit", AboutKey = "key|dek|log|entr|snapshot";
-    internal const string Behind = "raft_applied_index is behind", Rollback = "at or below the local writer-registry";
+    internal const string Behind = LogLines.StaleSidecar, Rollback = "at or below the local writer-registry";
 
     public static readonly Probe StorageVoterDown = new(Gate, "a storage cutover with a voter down", GateReason);
     public static readonly Probe RaftVoterDown = new(Gate, "a raft cutover with a voter down", GateReason);
@@ -178,7 +178,7 @@ internal static class Probes
         Forged("with its index at 0", Behind) with { MayBePreempted = true },
         Forged("with the keys of both purposes exchanged", "another key_id or purpose") with { MayBePreempted = true },
         Dropped("without --encryption-enabled", "sidecar present"),
-        Dropped("without --kekFile", "no KEK source"),
+        Dropped("without --kekFile", LogLines.NoKek),
         Dropped("without any flag of encryption", "encrypted") with { MayBePreempted = true },
         new("lost-sidecar-refused", NameStart(StartReason.WipedSidecar, null), Behind) { MayBePreempted = true },
         new("older-sidecar-refused", NameStart(StartReason.OlderSidecar, null), Behind) { MayBePreempted = true },

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Promises;
 using Elastickv.Jepsen.Nemesis.Keys;
 
@@ -11,8 +12,6 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal static class MetricProbes
 {
-    private const string Family = "elastickv_encryption_";
-
     public static async Task RunAsync(Prober prober, bool hasFailedReads)
     {
         var (_, _, target, stop) = prober;
@@ -52,7 +51,7 @@ internal static class MetricProbes
     /// </summary>
     private static ProbeAnswered Compare(string page, string series, string label, ulong? expected)
     {
-        var name = Family + series;
+        var name = MetricNames.Encryption + series;
         if (!page.Contains(name, StringComparison.Ordinal))
             return new(ProbeResult.Unsupported, $"/metrics has no {name}");
         var sum = page.Split('\n')

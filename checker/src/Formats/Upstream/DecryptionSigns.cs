@@ -11,7 +11,7 @@ internal static partial class DecryptionSigns
 {
     public const string TagMismatch = "tag mismatch", UnknownKey = "unknown key", Malformed = "malformed value";
 
-    private const string Metric = "elastickv_encryption_decrypt_failures_total";
+    private const string Metric = MetricNames.DecryptFailures;
 
     /// <summary>Lists the reasons for which a page of metrics counts failures, with their counts.</summary>
     public static Dictionary<string, long> Count(string page) => page.Split('\n')

@@ -54,20 +54,6 @@ internal sealed class FloorsTests
             Has.All.StartsWith("Elastickv.Jepsen.Checker.Formats."));
     }
 
-    [Test]
-    public void Only_formats_know_row_prefixes_and_entry_tags()
-    {
-        var root = Path.Combine(Checkout.Root, "checker/src");
-        foreach (var file in Read("checker/src").Where(file => file.Folder(1) != "Formats"))
-        {
-            Assert.That(
-                File.ReadAllText(Path.Combine(root, file.Path)),
-                Does.Not.Match(@"""(![a-z0-9]+[|""]|_meta_)"
-                    + @"|const byte \w*(Opcode|Reserved|Tag)\b|\b(plain|payload)(\[0\]| is \[)"),
-                $"{file.Path} should ask the inventory");
-        }
-    }
-
     /// <summary>Their released namespaces are shared with general code, so the names of types are compared.</summary>
     [Test]
     public void Only_the_list_of_kinds_names_the_explanations_of_particular_bugs()

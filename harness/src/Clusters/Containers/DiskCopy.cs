@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Engine;
 using Testcontainers.Elastickv;
 
@@ -10,6 +11,8 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// </summary>
 internal static class DiskCopy
 {
+    private const string Segments = $"*/{DataPaths.Wal}/*{DataPaths.SegmentExtension}";
+
     /// <summary>
     /// GNU tar's exit code when a file changed or vanished while being read, which is normal for a running node.
     /// </summary>
@@ -19,17 +22,17 @@ internal static class DiskCopy
     /// Archives a shortened copy in place of each segment, and no spare one. tar would read all their zeros, since
     /// allocated blocks are no holes. A copy ends with a block of zeros, so <see cref="UsedLogs"/> can trim it further.
     /// </summary>
-    private const string UsedPartsScript = """
+    private const string UsedPartsScript = $"""
         block=$1 data=$2 && shift 2 && cd / && work=$(mktemp -d) && mkdir "$work/used" || exit 2
         trap 'rm -rf "$work"' EXIT
-        find "$data" -type f -path '*/wal/*.wal' -printf '%s %p\n' | while read -r size file; do
+        find "$data" -type f -path '{Segments}' -printf '%s %p\n' | while read -r size file; do
             end=$block
             while [ $end -lt "$size" ] && ! cmp -s -i $end:0 -n "$block" "$file" /dev/zero; do end=$((2 * end)); done
             cp --parents --attributes-only --preserve=mode "$file" "$work/used" || exit 2
             head -c $((end + block)) "$file" >"$work/used/$file" || exit 2
         done || exit 2
-        tar --anchored --exclude="$data*/wal/*.wal" --exclude="$data*/wal/[0-9]*.tmp" --transform='s,^used/,,' \
-            "$@" --directory="$work" used
+        tar --anchored --exclude="$data{Segments}" --exclude="$data*/{DataPaths.Wal}/[0-9]*.tmp" \
+            --transform='s,^used/,,' "$@" --directory="$work" used
         """;
 
     private static readonly string[] TarArguments =
