@@ -36,7 +36,7 @@ subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY
   $(call option,--settings-file,SETTINGS_FILE) $(call each,--setting,$(value SETTING)) \
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
   $(known_issues) $(call each,--drop-known,$(value DROP_KNOWN)) \
-  $(call switch,--accept-known,ACCEPT_KNOWN) $(call switch,--accept-rare,ACCEPT_RARE) $(call option,--store,STORE) $(call option,--archive,ARCHIVE) \
+  $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE) \
   $(call option,--against,AGAINST) $(call option,--against-budget,AGAINST_BUDGET) $(call option,--against-commit,AGAINST_COMMIT)
 
 # Options of a single run.
@@ -99,7 +99,7 @@ repro: build ## List the known bugs, scenarios and planted defects that make rep
 	@$(JEPSEN) defects
 
 # A bug's id goes to the command repro, unless only scenario has an option, or no node is named and the bug can be planted.
-scenario_only = $(strip $(foreach name,KEEP VERBOSE ARCHIVE ACCEPT_RARE UPGRADE_FROM CAUSE AGAINST_BUDGET AGAINST_COMMIT,$(call switch,yes,$(name))))
+scenario_only = $(strip $(foreach name,KEEP VERBOSE ARCHIVE UPGRADE_FROM CAUSE AGAINST_BUDGET AGAINST_COMMIT,$(call switch,yes,$(name))))
 plants = $(if $(value NODE_BINARY)$(value IMAGE)$(node_env),,$(shell $(JEPSEN) defects | grep -wF -- $(call quote,$*)))
 repro_command = $(if $(filter U-% C-%,$*),$(if $(or $(scenario_only),$(plants)),scenario,repro),scenario)
 

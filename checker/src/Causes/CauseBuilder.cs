@@ -39,17 +39,12 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
                 : (HaltedFirst(mechanism, first) ? first.Mechanism : mechanism).Expected,
             Time = time,
             After = time is { } moment ? Precedent.Of(run.Timeline, moment) : null,
-            HasWrongFinalRead = proofs.Exists(IsUnexplainedFinalRead),
             Nodes = Names(shown.Select(clue => clue.Node)),
             Keys = Names(shown.Select(clue => clue.Finding.Key)),
             Consequences = Names(clues.Where(clue => clue.IsViolation && !IsSameKind(clue, strongest)).Select(NameOfKind)),
             InFlight = RequestsInFlight.Of(run.History, nameOf, proofs.FindAll(clue => clue.Finding is { File: null, Frames.IsEmpty: false })),
         };
     }
-
-    private bool IsUnexplainedFinalRead(Clue clue) =>
-        clue.Finding is { Diagnosis: null, IsDoubt: false } finding && finding.Is(HistoryKinds.NotLinearizable)
-        && clue.Time >= run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.FinalReads)?.Time;
 
     /// <summary>
     /// Selects the finding that represents a cause. If a node stopped, a finding from the timeline is preferred to one

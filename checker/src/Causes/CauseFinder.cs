@@ -79,9 +79,6 @@ internal static class CauseFinder
                    : [.. same.Select(clue => clue.Finding.Node!).Distinct(StringComparer.Ordinal)],
                From = isTimed ? same.Min(clue => clue.Time) : null,
                Until = isTimed ? same.Max(clue => clue.Time) : null,
-               Steps = same.All(clue => clue.Finding.Step is not null)
-                   ? [.. same.Select(clue => clue.Finding.Step!).Distinct(StringComparer.Ordinal)]
-                   : null,
                Messages = [.. same.Select(clue => clue.Finding.Message)],
                Truncated = same.Any(clue => clue.Finding is { IsRemainder: true, Capture: null }),
            },

@@ -14,7 +14,7 @@ internal static class FailedWrites
     /// Returns the disk fault that explains a node's halt, or null. The fault must be active at the time and affect a
     /// file named in the halt message.
     /// </summary>
-    public static Period? FindFault(RunRecord run, Finding halt) => Period.Faults(run.Timeline).LastOrDefault(fault =>
+    private static Period? FindFault(RunRecord run, Finding halt) => Period.Faults(run.Timeline).LastOrDefault(fault =>
         fault.Does(FaultActions.FailsWrites) && fault.Nodes.Contains(halt.Node ?? "")
         && halt.Time is { } time && fault.Covers(time, Second)
         && halt.Message.Split(' ', ':', '"', '\'').Select(Places.Of).Any(place =>

@@ -52,14 +52,6 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
                 .Where(change => change.Time >= begin && change.Time <= end && LeaderAfter(change) == node)
                 .Min(change => (long?)(change.Time - PollingDelay));
 
-    /// <summary>The first moment within a period at which polling found a group without a leader, or null.</summary>
-    public long? FindFirstGap(long begin, long end) =>
-        _groups.Exists(group => group[0].Time <= begin && FindLeader(group, begin) is null)
-            ? begin
-            : _groups.SelectMany(group => group)
-                .Where(change => change.Time >= begin && change.Time <= end && LeaderAfter(change) is null)
-                .Min(change => (long?)change.Time);
-
     private static int GroupOf(RunEvent change) => (change.Data as GroupLeaderSeen)?.Group ?? 1;
 
     private static string? FindLeader(List<RunEvent> changes, long time) =>

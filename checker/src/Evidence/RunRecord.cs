@@ -46,9 +46,6 @@ public sealed record RunRecord
     /// <summary>Whether user data in row keys, which no envelope covers, is a violation.</summary>
     public bool KeysAreInScope { get; init; }
 
-    /// <summary>The keys to which a recheck is limited, for models with independent keys; null for all.</summary>
-    internal IReadOnlySet<string>? OnlyKeys { get; init; }
-
     /// <summary>
     /// Maps the completion index of each failed request that a known issue explains to that issue's id.
     /// </summary>

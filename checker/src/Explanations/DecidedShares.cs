@@ -21,10 +21,7 @@ internal static class DecidedShares
     {
         var own = history.Select(operation => operation.Index).ToHashSet();
         // A workload that had no violation has passed on the evidence as it was recorded.
-        var checkers = evidence.Violations.Where(one => one.Capture is null && one.Operations.Any(own.Contains))
-            .Select(one => one.Checker).ToHashSet(StringComparer.Ordinal);
-        var isQuarantined = Array.Exists(evidence.Current, result => checkers.Contains(result.Checker)
-            && result.NotTested.Any(gap => gap.Reason == UntestedReason.Quarantined));
+        var hadViolation = evidence.Violations.Exists(one => one.Capture is null && one.Operations.Any(own.Contains));
         var skippedReads = evidence.Current.Where(result => result.Checker == name)
             .Sum(result => result.Looked.GetValueOrDefault(DecidedShare.SkippedReads));
         return
@@ -32,18 +29,15 @@ internal static class DecidedShares
             where own.Contains(attempt.Completion.Index)
             group attempt by attempt.Request.Writes into sent
             orderby sent.Key
-            let rest = sent.Where(one => checkers.Count == 0 || !evidence.History.Weakened.Contains(one.Completion.Index))
-                .ToList()
+            let rest = sent.Where(one => !hadViolation || !evidence.Weakened.Contains(one.Completion.Index)).ToList()
             let answered = rest.Count(one => !one.HasFailed)
-            let skipped = isQuarantined ? answered : Math.Min(answered, sent.Key ? 0 : skippedReads)
+            let skipped = Math.Min(answered, sent.Key ? 0 : skippedReads)
             select new DecidedShare(
                 name,
                 sent.Key ? "writes" : "reads",
                 Decided: answered - skipped,
                 Failed: rest.Count - answered,
-                Excused: sent.Count() - rest.Count, skipped)
-            {
-                Loose = rest.Count(one => !one.HasFailed && evidence.LooselyChecked.Contains(one.Completion.Index)),
-            };
+                Excused: sent.Count() - rest.Count,
+                skipped);
     }
 }

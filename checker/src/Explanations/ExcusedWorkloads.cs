@@ -26,7 +26,7 @@ internal static class ExcusedWorkloads
             // A workload that had no violation has passed on the evidence as it was recorded.
             if (issue is null)
                 continue;
-            var weakened = evidence.History.Weakened;
+            var weakened = evidence.Weakened;
             untested.AddRange(
                 from attempt in evidence.Attempts
                 let index = attempt.Completion.Index

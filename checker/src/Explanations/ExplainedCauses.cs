@@ -44,12 +44,9 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
 
     private Cause Describe(ExplanationContext context)
     {
-        var shown = context.Diagnoses.Count == 0
-            ? context.Explained
-            : context.Diagnoses.ConvertAll(finding => finding with { Checker = context.Explained[0].Checker });
         ImmutableArray<CheckResult> results =
         [
-            .. shown.GroupBy(
+            .. context.Explained.GroupBy(
                 finding => finding.Checker!,
                 (checker, findings) =>
                     new CheckResult(

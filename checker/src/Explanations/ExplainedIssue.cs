@@ -22,7 +22,4 @@ internal sealed record ExplainedIssue(string Id, string Label, ImmutableArray<Is
     /// Defines what counts as one attempt to reproduce the bug. If null, each event that can trigger the bug counts.
     /// </summary>
     public IssueTry? Try { get; init; }
-
-    /// <summary>The checkers that are quarantined in this run because of the issue.</summary>
-    public ImmutableArray<string> Quarantines { get; init; } = [];
 }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue issue)
 {
-    private readonly List<(Predicate<Finding> Matches, int? AtMost)> _excuses = [];
+    private readonly List<Predicate<Finding>> _excuses = [];
     private readonly List<ExcusedEvidence> _counts = [];
     private readonly List<string> _declined = [];
     private int _triggers;
@@ -19,16 +19,11 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     /// <summary>The run's evidence, shared by all known issues.</summary>
     public RunEvidence Evidence => evidence;
 
-    /// <summary>The run as it was recorded, without any correction.</summary>
+    /// <summary>The run as it was recorded.</summary>
     public RunRecord Run => evidence.Run;
-
-    public HistoryEditor History => evidence.History;
 
     /// <summary>The violations attributed to this known issue.</summary>
     public List<Finding> Explained { get; } = [];
-
-    /// <summary>More specific findings that are reported in place of <c>Explained</c>, if there are any.</summary>
-    public List<Finding> Diagnoses { get; } = [];
 
     /// <summary>Whether the disks proved that the bug took effect, with or without a violation.</summary>
     public bool HasDiskEvidence { get; set; }
@@ -47,24 +42,19 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
         Declined = [.. _declined.Distinct(StringComparer.Ordinal)],
     };
 
-    /// <summary>
-    /// Returns the time from which a known-issue rule may explain findings, or null for never. If the run works around
-    /// the issue, this is when the workaround first failed.
-    /// </summary>
-    public long? AppliesFrom(IssueExplanation explanation) => FindExposures(explanation).FirstOrDefault()?.Begin;
+    /// <summary>Checks whether a rule applies: the run does not avoid the issue, or its workaround failed.</summary>
+    public bool Applies(IssueExplanation explanation) => FindExposures(explanation).Count > 0;
 
     public void Apply(IssueExplanation explanation)
     {
         _exposures = FindExposures(explanation);
-        var version = History.Version;
         explanation.Apply(this);
-        HasDiskEvidence |= explanation.Stage < ExplanationStage.Weaken && History.Version != version;
     }
 
     /// <summary>Records how often the bug's trigger occurred, keeping the highest count.</summary>
     public void RecordTriggers(int triggers) => _triggers = Math.Max(_triggers, triggers);
 
-    /// <summary>Records for the verdict what was weakened or corrected, such as 14 of 9,120 reads.</summary>
+    /// <summary>Records for the verdict what was excused, such as 14 of 9,120 requests.</summary>
     public void Count(long count, long total, string unit)
     {
         if (count > 0)
@@ -79,21 +69,9 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     /// <summary>
     /// Attributes matching violations to this known issue. The predicate runs after all issues are applied.
     /// </summary>
-    /// <param name="atMost">The limit for <see cref="EnforceLimits"/>; null for none.</param>
-    public void Excuse(Predicate<Finding> matches, int? atMost = null) => _excuses.Add((matches, atMost));
+    public void Excuse(Predicate<Finding> matches) => _excuses.Add(matches);
 
-    /// <summary>Withdraws each excuse that matches more violations than its limit, once those are diagnosed.</summary>
-    public void EnforceLimits(CheckResult result)
-    {
-        foreach (var excuse in _excuses.FindAll(one => one.AtMost is not null))
-        {
-            var count = result.Violations.Count(excuse.Matches.Invoke);
-            if (count > excuse.AtMost && _excuses.Remove(excuse))
-                Decline($"it allows {excuse.AtMost} such findings, and the run has {count}");
-        }
-    }
-
-    public bool Excuses(Finding finding) => !finding.IsRemainder && _excuses.Exists(one => one.Matches(finding));
+    public bool Excuses(Finding finding) => !finding.IsRemainder && _excuses.Exists(matches => matches(finding));
 
     /// <summary>
     /// Finds a trigger's time windows and records their count. A null trigger yields one window for the whole run.

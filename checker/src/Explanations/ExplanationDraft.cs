@@ -37,15 +37,6 @@ internal static partial class ExplanationDraft
     {
         var part = seen[0].Part;
         var own = occurrences.Max(one => one.Cause.Parts.Where(IsAlike).Sum(other => other.Findings));
-        if (bounds < DraftBounds.Signature
-            && seen.TrueForAll(one => one.Part.Steps?.All(WrongStepsExplanation.CanAccept) == true))
-        {
-            return new WrongStepsExplanation
-            {
-                Steps = [.. seen.SelectMany(one => one.Part.Steps ?? []).Distinct(StringComparer.Ordinal)],
-                AtMost = bounds == DraftBounds.Narrow ? own : null,
-            };
-        }
 
         // A halt that only a log shows has no time, and as a rule repeats a recorded exit.
         var timed = seen.FindAll(one => one.Part.From is not null);
@@ -94,7 +85,7 @@ internal static partial class ExplanationDraft
     {
         var first = occurrences.Select(one => one.Cause.First).ToList();
         var isNamed = part.Mechanism == MechanismCatalogue.NotLinearizable && first.TrueForAll(one =>
-            one is { Diagnosis: null, Subject: { } name } && one.Message.Contains(name, StringComparison.Ordinal));
+            one is { Subject: { } name } && one.Message.Contains(name, StringComparison.Ordinal));
         var names = first.Select(one => Regex.Escape(one.Subject!).Replace("\\ ", " ", StringComparison.Ordinal));
         return isNamed ? string.Join('|', names.Distinct(StringComparer.Ordinal)) : null;
     }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Histories;
@@ -12,9 +11,6 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
 {
     /// <summary>The commands whose failures match; empty for all.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
-
-    /// <summary>The role of the node that got the request.</summary>
-    public NodeRole Through { get; init; }
 
     /// <summary>The trigger whose nodes and time window the failures must fall in; null for the whole run.</summary>
     public IssueTrigger? When { get; init; }
@@ -37,16 +33,10 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
     /// </summary>
     public bool OverlapsWrite { get; init; }
 
-    /// <summary>Whether a failure matches only if a fault or election could have affected the request.</summary>
-    [JsonInclude]
-    internal bool Disturbed { get; init; }
-
     internal override bool ExplainsFailures => true;
 
     internal override IEnumerable<IssueTrigger> Triggers =>
         IssueTrigger.Flatten(When).Concat(IssueTrigger.Flatten(ShownBy));
-
-    internal override ExplanationStage Stage => ExplanationStage.Weaken;
 
     internal override void CheckParameters()
     {
@@ -58,10 +48,9 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
     {
         var leadership = context.Evidence.Leadership;
         var windows = context.FindWindows(When);
-        var attempts = context.Evidence.Attempts.FindAll(attempt => attempt.Sends(Commands)
-            && (!StopsWrites || attempt.Request.Writes)
-            && leadership.MayHave(Through, attempt.Node, attempt.Invocation.Time));
-        if (When is null && !Disturbed)
+        var attempts = context.Evidence.Attempts.FindAll(attempt =>
+            attempt.Sends(Commands) && (!StopsWrites || attempt.Request.Writes));
+        if (When is null)
             context.RecordTriggers(attempts.Count);
         var signs = (windows.Count == 0 ? null : ShownBy?.FindWindows(context.Evidence)) ?? [];
         var (outageBegan, committed) = ((long?)null, long.MinValue);
@@ -75,8 +64,6 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
             if (attempt.HasStored && StopsWrites)
                 committed = Math.Max(committed, attempt.Invocation.Time);
             if (!attempt.HasFailed || (OverlapsWrite && !HasLostRace(attempt, context.Evidence.Attempts)))
-                continue;
-            if (Disturbed && !context.Evidence.Requests.Disturbances.Exists(cause => cause.Reaches(attempt)))
                 continue;
             var hasError = Parameters.MatchesFailure(Error, attempt.Completion);
             if (!hasError && !MayBeCausedByOutage(attempt.Completion))
@@ -97,7 +84,7 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
                 .Where(read => windows.Exists(window => IsAffected(window, read, leadership))));
         }
 
-        var excused = explained.Count(attempt => Excuse(context.History, attempt));
+        var excused = explained.Count(attempt => Excuse(context, attempt));
         context.Count(excused, context.Evidence.Attempts.Count, "requests");
         NearMatches.ReportFailures(context, Error, others);
     }
@@ -129,14 +116,12 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
     private static bool MayBeCausedByOutage(Operation failed) =>
         !failed.Failure.IsWrongReply() && !DecryptionFailures.Matches(failed.Error);
 
-    private bool Excuse(HistoryEditor history, Attempt attempt)
+    private bool Excuse(ExplanationContext context, Attempt attempt)
     {
-        var isNew = history.ExcuseFailure(attempt);
-
-        // The winner of the race has tested what the loser could not.
-        if (OverlapsWrite)
-            history.Weakened.Remove(attempt.Completion.Index);
-        return isNew;
+        // The winner of a race has tested what the loser could not.
+        if (!OverlapsWrite)
+            context.Evidence.Weakened.Add(attempt.Completion.Index);
+        return context.Evidence.ExcusedFailures.TryAdd(attempt.Completion.Index, context.Issue.Id);
     }
 
     /// <summary>
@@ -149,7 +134,6 @@ internal sealed record FailuresExplanation(string Error) : IssueExplanation
 
     private bool IsAffected(TriggerWindow window, Attempt attempt, Leadership leadership) =>
         window.LastsOn(attempt.Node, attempt.Completion.Time)
-        && (window.Key is not { } key || attempt.MentionsKey(key))
         && (StopsWrites && !window.Nodes.IsEmpty
             ? window.Nodes.Any(node => Leads(leadership, node, attempt.Completion.Time))
             : window.Concerns(attempt.Node));

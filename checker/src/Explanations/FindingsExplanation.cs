@@ -41,8 +41,6 @@ internal sealed record FindingsExplanation : IssueExplanation
 
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
 
-    internal override ExplanationStage Stage => ExplanationStage.Excuse;
-
     internal override void CheckParameters()
     {
         Parameters.CheckSignatures(Signature);
@@ -53,8 +51,7 @@ internal sealed record FindingsExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// Returns false for a finding without a key when <c>Key</c> is set. This avoids evaluating the rule's trigger,
-    /// which may need a log replay.
+    /// Returns false for a finding without a key when <c>Key</c> is set. This avoids evaluating the rule's trigger.
     /// </summary>
     internal override bool MayExcuse(Finding finding) => Key is null || finding.Key is not null;
 

@@ -8,7 +8,7 @@ internal static class IssueSigns
 {
     /// <summary>Describes the first evidence that the known bug is still present, or returns null.</summary>
     public static string? Find(ExplanationContext context) => context.HasDiskEvidence
-        ? string.Join(" in ", context.Outcome.Excused.Take(1).Select(part => $"{part}").Prepend("the disks show it"))
+        ? "the disks show it"
         : context.Issue.Explains.Select(explanation => explanation switch
         {
             FailuresExplanation failures when HasFailure(failures, context.Evidence) =>

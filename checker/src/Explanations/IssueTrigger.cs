@@ -13,14 +13,8 @@ internal sealed record IssueTrigger([property: JsonIgnore(Condition = JsonIgnore
     /// <summary>A regular expression for the node's error at a refused start or a failed step.</summary>
     public string? Error { get; init; }
 
-    /// <summary>
-    /// A regular expression for a line of a node's log. If it captures a group named <c>key</c>, only failures on that
-    /// key match.
-    /// </summary>
+    /// <summary>A regular expression for a line of a node's log.</summary>
     public string? Line { get; init; }
-
-    /// <summary>The role that the node had when the event began.</summary>
-    public NodeRole Role { get; init; }
 
     /// <summary>The number of seconds that the effect lasts after the event; null for the rest of the run.</summary>
     public double? Seconds { get; init; }
@@ -33,11 +27,6 @@ internal sealed record IssueTrigger([property: JsonIgnore(Condition = JsonIgnore
 
     /// <summary>A second trigger whose occurrence on the same node ends this trigger's effect.</summary>
     public IssueTrigger? Until { get; init; }
-
-    /// <summary>The effect that a triggering fault must have, regardless of its name; null for any.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal FaultEffect? Does { get; init; }
 
     /// <summary>
     /// The commands that show a node to have caught up after the event; empty for all. On each node,
@@ -57,7 +46,6 @@ internal sealed record IssueTrigger([property: JsonIgnore(Condition = JsonIgnore
         Parameters.Require(
             Event == TriggerEvent.Log ? Line is not null : Line is null,
             "\"line\" and \"event\": \"log\" belong together: give both or neither");
-        Parameters.Require(Does is null || Event == TriggerEvent.Fault, "\"does\" needs \"event\": \"fault\"");
         Parameters.CheckSeconds(Seconds, "seconds");
         Parameters.CheckTexts(CaughtUpBy ?? [], "caught-up-by");
         Parameters.Require(CaughtUpBy is null || Seconds is not null, "\"caught-up-by\" needs \"seconds\"");
@@ -77,8 +65,8 @@ internal sealed record IssueTrigger([property: JsonIgnore(Condition = JsonIgnore
         foreach (var found in TriggerEvents.Find(this, evidence))
         {
             var around = outer.FindAll(other => found.End >= other.Begin && found.Begin <= other.Until);
-            var nodes = (found.Nodes.IsEmpty ? evidence.Run.Nodes : found.Nodes).RemoveAll(node =>
-                !around.Exists(other => other.Concerns(node)) || !evidence.Leadership.MayHave(Role, node, found.Begin));
+            var nodes = (found.Nodes.IsEmpty ? evidence.Run.Nodes : found.Nodes)
+                .RemoveAll(node => !around.Exists(other => other.Concerns(node)));
             if (nodes.IsEmpty)
                 continue;
             var cut = ends.Where(end => end.Begin > found.End && nodes.Any(end.Concerns))

@@ -16,9 +16,6 @@ internal sealed record IssueTry
     /// <summary>The commands of which a matching operation must send one; empty for any.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
 
-    /// <summary>The required Raft role of the node that receives the operation.</summary>
-    public NodeRole Through { get; init; }
-
     /// <summary>The event that counts as a reproduction attempt.</summary>
     public IssueTrigger? When { get; init; }
 
@@ -33,8 +30,7 @@ internal sealed record IssueTry
             "\"try\" takes either \"operation\", or \"when\" with an optional \"no-write-since\"");
         Parameters.CheckTexts(Commands, "commands");
         Parameters.Require(
-            Operation is not null || (Commands.IsEmpty && Through == default),
-            "\"commands\" and \"through\" of a \"try\" need its \"operation\"");
+            Operation is not null || Commands.IsEmpty, "\"commands\" of a \"try\" need its \"operation\"");
         Parameters.CheckPattern(Operation, "operation");
         foreach (var trigger in IssueTrigger.Flatten(When).Concat(IssueTrigger.Flatten(NoWriteSince)))
             trigger.Validate(namesOf);
@@ -45,7 +41,6 @@ internal sealed record IssueTry
         if (When is null)
         {
             return evidence.Attempts.Count(attempt => attempt.Sends(Commands)
-                && evidence.Leadership.MayHave(Through, attempt.Node, attempt.Invocation.Time)
                 && Parameters.Matches(Operation, Format(attempt.Completion)));
         }
 

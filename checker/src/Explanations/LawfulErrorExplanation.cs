@@ -16,8 +16,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 internal sealed record LawfulErrorExplanation(
     string Error, [property: JsonConverter(typeof(KebabCaseEnum<ErrorMeaning>))] ErrorMeaning Means) : IssueExplanation
 {
-    internal override ExplanationStage Stage => ExplanationStage.Excuse;
-
     /// <summary>The category and pattern to add to <see cref="RunRecord.LawfulErrors"/>.</summary>
     internal (ErrorMeaning, Regex) Row =>
         (Means, UserPatterns.Get(Error));

@@ -31,8 +31,6 @@ internal sealed record NodeDownExplanation : IssueExplanation
 
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
 
-    internal override ExplanationStage Stage => ExplanationStage.Excuse;
-
     internal override void CheckParameters()
     {
         Parameters.CheckPattern(Error, "error");

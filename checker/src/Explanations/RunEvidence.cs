@@ -9,21 +9,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A run's history, logs and checker results, with the corrections and cached data shared by all known-issue rules.
+/// A run's history, logs and checker results, with the excuses and cached data shared by all known-issue rules.
 /// </summary>
 internal sealed class RunEvidence(
-    RunRecord run,
-    ImmutableArray<CheckResult> results,
-    Func<Operation, ClientRequest> requestOf,
-    CancellationToken cancellationToken)
+    RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, ClientRequest> requestOf)
 {
     private readonly Dictionary<string, Mechanism> _mechanisms = new(StringComparer.Ordinal);
 
     public RunRecord Run => run;
-
-    public CancellationToken CancellationToken => cancellationToken;
-
-    public HistoryEditor History { get; } = new(run.History);
 
     public Leadership Leadership => field ??= new Leadership(run.Timeline);
 
@@ -37,7 +30,7 @@ internal sealed class RunEvidence(
     /// <summary>The violations found before any known issue was applied.</summary>
     public List<Finding> Violations => field ??= [.. results.SelectMany(result => result.Violations)];
 
-    /// <summary>The results of the checkers with the corrections so far.</summary>
+    /// <summary>The results of the checkers with the failures that are excused so far.</summary>
     public CheckResult[] Current { get; } = [.. results];
 
     /// <summary>The unexpected node exits, refusals to start and halts, in time order.</summary>
@@ -57,16 +50,19 @@ internal sealed class RunEvidence(
     /// <summary>The nodes that a known issue has left unable to serve at the end of the run.</summary>
     public HashSet<string> LostNodes { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// The completion indexes of requests with a weakened check: any mix of stored and sent values was accepted as
-    /// their reply.
-    /// </summary>
-    public HashSet<long> LooselyChecked { get; } = [];
+    /// <inheritdoc cref="RunRecord.ExcusedFailures"/>
+    public Dictionary<long, string> ExcusedFailures { get; } = [];
+
+    /// <summary>The completion indexes of the excused failures that leave something untested.</summary>
+    public HashSet<long> Weakened { get; } = [];
+
+    /// <summary>The run as the checkers see it with the excused failures.</summary>
+    public RunRecord Excused => run with { ExcusedFailures = ExcusedFailures.ToImmutableDictionary() };
 
     /// <summary>The checks that known issues left without enough evidence.</summary>
     public List<Untested> NotTested { get; } = [];
 
-    /// <summary>Computes something once for all issues, such as the replay of the log.</summary>
+    /// <summary>Computes something once for all issues, such as the stops of the nodes.</summary>
     public T GetOrCreate<T>(Func<T> create)
         where T : class =>
         Derived.From(this, inputs: null, create);
@@ -84,10 +80,6 @@ internal sealed class RunEvidence(
         ?? (finding.Capture is { } label
             ? TimeOfCapture(label)
             : OperationsOf(finding).Max(operation => (long?)operation.Time) ?? long.MaxValue);
-
-    /// <summary>Returns the time of the history event at an index, clamped to the last event.</summary>
-    public long TimeOf(long index) =>
-        run.History.Count == 0 ? 0 : run.History[(int)Math.Min(index, run.History.Count - 1)].Time;
 
     public long TimeOfCapture(string label) =>
         run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Capture && entry.Name == label)?.Time

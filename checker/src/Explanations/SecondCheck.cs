@@ -7,13 +7,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Separates known bugs from new ones by applying each known issue's rules to the evidence and rerunning the checkers.
-/// A violation that disappears belongs to that issue; the rest are new unless quarantined.
+/// Separates known bugs from new ones by applying each known issue's rules to the evidence. A violation that a rule
+/// matches, or that disappears once it has explained failed requests, belongs to that issue; the rest are new.
 /// </summary>
-/// <remarks>
-/// Rules run in <see cref="ExplanationStage"/> order. They edit the history through <see cref="HistoryEditor"/> or
-/// match findings directly. Findings are grouped into causes only afterwards.
-/// </remarks>
+/// <remarks>No rule changes the history. Findings are grouped into causes only afterwards.</remarks>
 /// <param name="check">Reruns the checker at an index of the verdict's results.</param>
 internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult> check)
 {
@@ -29,19 +26,15 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
     /// Applies the known issues and returns the verdict with its causes, each issue's outcome and the remaining
     /// findings.
     /// </summary>
-    public RunVerdict Apply(
-        RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
+    public RunVerdict Apply(RunVerdict verdict, ImmutableArray<ExplainedIssue> issues)
     {
         var stops = issues.SelectMany(issue => issue.Explains).OfType<NodeDownExplanation>();
-        var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken) { KnownStops = [.. stops] };
+        var evidence = new RunEvidence(run, verdict.Results, RequestOf) { KnownStops = [.. stops] };
         var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
         var results = evidence.Current;
         verdict = verdict with { Counts = FindingCounts.Of(results) };
-        foreach (var stage in Enum.GetValues<ExplanationStage>())
-        {
-            foreach (var context in contexts)
-                Explain(context, stage, results);
-        }
+        contexts.ForEach(ExplainFailures);
+        contexts.ForEach(MatchFindings);
 
         // Failures that were no violation only get their reason.
         verdict = verdict with
@@ -51,27 +44,13 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
             Requests = [.. results.SelectMany(result => result.Requests)],
         };
         for (var place = 0; place < results.Length; place++)
-        {
-            var steps = IssueExplanation.BlameSteps(
-                evidence, results[place], finding => contexts.Exists(context => context.Excuses(finding)));
-            contexts.ForEach(context => context.EnforceLimits(steps));
-            if (steps.Verdict == Verdict.Invalid && verdict.Results[place].Verdict != Verdict.Invalid)
-                verdict = verdict with { Results = verdict.Results.SetItem(place, steps) };
-            results[place] = QuarantinedChecks.Apply(
-                contexts, AttributeMissingKeys(contexts, Excuse(evidence, contexts, place, steps)));
-        }
+            results[place] = AttributeMissingKeys(contexts, Excuse(evidence, contexts, place, results[place]));
 
         verdict = verdict with { Shares = DecidedShares.Count(evidence, Workloads) };
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
-        if (contexts.Count > 0)
-            verdict = UnreadKeys.Apply(verdict, results, run.History, isFinal: showed.Count == 0);
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)
-        {
-            var all = verdict.Results.Zip(
-                results, (first, last) => last.Findings.Any(one => one.Diagnosis is not null) ? last : first);
-            return verdict with { Causes = causes.FindAll([.. all]), Issues = Report(contexts, results) };
-        }
+            return verdict with { Causes = causes.FindAll(verdict.Results), Issues = Report(contexts, results) };
 
         return verdict with
         {
@@ -97,15 +76,14 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
                        : outcome.Triggers,
                    Excused = outcome.Showed ? outcome.Excused : [],
                    Declined = isInvalid ? outcome.Declined : [],
-                   Quarantined = QuarantinedChecks.FindCheckers(results, outcome.Id),
                },
         ];
     }
 
-    /// <summary>Checks whether correcting the history could remove any of a result's violations.</summary>
-    private static bool DependsOnHistory(CheckResult result) => !result.Unexplained.IsEmpty
-        || result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
-            || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
+    /// <summary>Checks whether a result has a violation that rests on the requests of clients.</summary>
+    private static bool DependsOnHistory(CheckResult result) => result.Violations.Any(finding =>
+        !finding.Operations.IsEmpty
+        && (finding.Capture is null || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
 
     private static bool IsAboutFailures(Finding finding) =>
         finding.Is(RunKinds.Unavailable, RunKinds.KeepsFailing, RunKinds.WritesKeepFailing, RunKinds.NotLive)
@@ -115,23 +93,6 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
 
     private static (string, string?, string?, string?) Identify(Finding finding) =>
         (finding.Kind, finding.Key, finding.Variant, finding.Capture is null ? null : finding.Node);
-
-    /// <summary>
-    /// Blames a known issue for missing test coverage, if correcting the history for that issue removed the covering
-    /// operations.
-    /// </summary>
-    private static CheckResult AttributeCoverageGaps(CheckResult before, CheckResult after, string issue)
-    {
-        var id = before.Findings.FirstOrDefault(IsGap) is { } earlier ? earlier.Issue : issue;
-        return id is null || !after.Findings.Any(IsGap) ? after : after with
-        {
-            Findings = [.. after.Findings.Select(one => IsGap(one) ? one with { Issue = id } : one)],
-            NotTested = [.. after.NotTested.Select(gap =>
-                gap.Reason == UntestedReason.NotReached ? gap with { Issue = id } : gap)],
-        };
-
-        static bool IsGap(Finding finding) => finding.Is(CoverageKinds.NotReached);
-    }
 
     private static CheckResult AttributeMissingKeys(List<ExplanationContext> contexts, CheckResult result) => result with
     {
@@ -143,70 +104,52 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
         ],
     };
 
-    private void Explain(ExplanationContext context, ExplanationStage stage, CheckResult[] results)
+    private static List<IssueExplanation> ListRules(ExplanationContext context, bool ofFailures) =>
+        [.. context.Issue.Explains.Where(rule => rule.ExplainsFailures == ofFailures && context.Applies(rule))];
+
+    private static bool IsNeeded(ExplanationContext context, List<IssueExplanation> rules) => context.Issue.IsProvoked
+        || Array.Exists(context.Evidence.Current, result =>
+            DependsOnHistory(result) || rules.Exists(rule => result.Violations.Any(rule.MayExcuse)));
+
+    private static void MatchFindings(ExplanationContext context)
     {
-        var explanations = context.Issue.Explains.SelectMany(explanation => explanation.Parts)
-            .Where(explanation => explanation.Stage == stage && context.AppliesFrom(explanation) is not null)
-            .ToList();
-        var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(results, result =>
-            DependsOnHistory(result) || explanations.Exists(one => result.Violations.Any(one.MayExcuse))));
-        if (!isNeeded && !(explanations.Exists(one => one.ExplainsFailures) && Array.Exists(results, HasOpenFailures)))
+        if (ListRules(context, ofFailures: false) is var rules && IsNeeded(context, rules))
+            rules.ForEach(context.Apply);
+    }
+
+    /// <summary>Excuses the failed requests of an issue, and reruns the checkers that account for them.</summary>
+    private void ExplainFailures(ExplanationContext context)
+    {
+        var (evidence, rules) = (context.Evidence, ListRules(context, ofFailures: true));
+        var (results, isNeeded) = (evidence.Current, IsNeeded(context, rules));
+        if (rules.Count == 0 || !(isNeeded || Array.Exists(results, HasOpenFailures)))
             return;
-        var (version, edits) = (context.History.Version, context.History.Edits);
-        context.History.Issue = context.Issue.Id;
-        var weakened = context.History.Weakened.ToList();
-        explanations.ForEach(context.Apply);
+        var (excused, weakened) = (evidence.ExcusedFailures.Count, evidence.Weakened.ToList());
+        rules.ForEach(context.Apply);
 
         // Without a violation, naming the reason of a failure takes no evidence away.
         if (!isNeeded)
-            context.History.Weakened.IntersectWith(weakened);
-        if (context.History.Version == version)
+            evidence.Weakened.IntersectWith(weakened);
+        if (evidence.ExcusedFailures.Count == excused)
             return;
-        var corrected = context.History.ApplyTo(run);
+        var excusing = evidence.Excused;
         for (var place = 0; place < results.Length; place++)
         {
             var before = results[place];
-            if (!DependsOnHistory(before) && !HasOpenFailures(before))
+            if (!HasOpenFailures(before) && !(DependsOnHistory(before) && before.Violations.Any(IsAboutFailures)))
                 continue;
-            if (context.History.Edits == edits && !HasOpenFailures(before) && !before.Violations.Any(IsAboutFailures))
-                continue;
-            var after = CheckAgain(context.Evidence, place, corrected);
-            if (after.Verdict == Verdict.Unknown && after.Findings.FirstOrDefault(IsNewDoubt) is { } doubt)
+            var after = check(place, excusing);
+            if (after.Findings.FirstOrDefault(finding => finding.Is(EvidenceKinds.CheckerFailed)) is { } doubt)
             {
                 // A check that can no longer decide has not shown that the violation is gone.
-                context.Decline($"{after.Checker} could not decide the corrected history: {doubt.Message}");
+                context.Decline($"{after.Checker} could not decide with the excused requests: {doubt.Message}");
                 continue;
             }
 
             var left = after.Violations.Select(Identify).ToHashSet();
             context.Explained.AddRange(before.Violations.Where(finding => !left.Contains(Identify(finding))));
-            results[place] = AttributeCoverageGaps(before, after, context.Issue.Id);
-
-            bool IsNewDoubt(Finding finding) => finding.Is(EvidenceKinds.CheckerFailed, HistoryKinds.MalformedHistory);
+            results[place] = after;
         }
-    }
-
-    /// <summary>
-    /// Reruns a checker on the corrected history. If keys are independent, rechecks only those edited or reported.
-    /// Rechecks every key if the sampled findings change, since samples omit some keys.
-    /// </summary>
-    private CheckResult CheckAgain(RunEvidence evidence, int place, RunRecord corrected)
-    {
-        var before = evidence.Current[place];
-        if (!before.HasIndependentKeys)
-            return check(place, corrected);
-        var keys = evidence.History.FindEditedKeys(evidence.Attempts)
-            .Concat(before.Findings.Concat(before.Unexplained).Select(finding => finding.Key).OfType<string>());
-        var after = check(place, corrected with { OnlyKeys = keys.ToHashSet(StringComparer.Ordinal) });
-        return Samples(after).SetEquals(Samples(before))
-            ? after with { Looked = before.Looked }
-            : check(place, corrected);
-
-        static HashSet<(string, string?)> Samples(CheckResult result) =>
-        [
-            .. result.Findings.Where(one => one.IsDoubt || one.Variant is not null)
-                .Select(one => (one.Kind, one.Subject)),
-        ];
     }
 
     private CheckResult Excuse(RunEvidence evidence, List<ExplanationContext> contexts, int place, CheckResult result)
@@ -216,16 +159,13 @@ internal sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResul
 
         // A sample of excused findings says nothing about the rest.
         if (result.IsSample)
-            result = check(place, evidence.History.ApplyTo(run) with { ListsAllFindings = true });
+            result = check(place, evidence.Excused with { ListsAllFindings = true });
         var violations = result.Violations.ToList();
         var byIssue = violations.ToLookup(finding => contexts.Find(context => context.Excuses(finding)));
         foreach (var excused in byIssue)
         {
             if (excused.Key is not { } issue)
                 continue;
-            // A bug that spoils every reply of one kind also keeps the workload from showing that kind to work.
-            if (excused.Any(finding => finding.Step is not null))
-                result = AttributeCoverageGaps(result with { Findings = [] }, result, issue.Issue.Id);
             issue.Explained.AddRange(Sample(excused));
             issue.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
         }

@@ -10,9 +10,6 @@ internal enum StopProof
 {
     None,
 
-    /// <summary>The sidecar's applied index is below that of the node's newest snapshot.</summary>
-    SidecarBehindSnapshot,
-
     /// <summary>The node's log has a key change or registration after the last applied write.</summary>
     KeyEntryReplayed,
 
@@ -25,17 +22,8 @@ internal enum StopProof
     /// <summary>The log has two different keys with one id.</summary>
     ConflictingKeys,
 
-    /// <summary>The node acknowledged no entry after its last installed snapshot.</summary>
-    NoEntryAfterSnapshot,
-
-    /// <summary>The node took a snapshot above the commit index in its WAL.</summary>
-    SnapshotAboveCommit,
-
-    /// <summary>The node logged the error during a write fault, naming an affected file.</summary>
-    FailedWrite,
-
     /// <summary>The node's store exists only as the backup that a snapshot install moved aside.</summary>
-    StoreMovedAside = 20,
+    StoreMovedAside,
 
     /// <summary>The node started later, although the suite had not changed its files.</summary>
     StartsAgain,

@@ -57,11 +57,4 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
         .Where(entry => entry.Kind == RunEventKind.Capture)
         .SelectMany(capture => group.Disks.Where(image => image.Node == Node && image.Label == capture.Name))
         .FirstOrDefault();
-
-    /// <summary>
-    /// Checks whether the node restarted between its stop and a capture, possibly changing the evidence.
-    /// </summary>
-    public bool RanBefore(DiskImage disk) => UntilRepair
-        .TakeWhile(entry => entry.Kind != RunEventKind.Capture || entry.Name != disk.Label)
-        .Any(entry => entry.Data is NodeStarted { Result: StartResult.Ready });
 }

@@ -32,19 +32,10 @@ internal enum TriggerEvent
     Elected,
 
     /// <summary>An instrumented node killed itself at a crash point, named <c>FILE:FUNCTION:LABEL</c>.</summary>
-    Point = 20,
+    Point,
 
     /// <summary>Different nodes led the Raft groups, whether by a fault or by elections.</summary>
     LeadersApart,
-
-    /// <summary>The route catalog changed, for example by a range split.</summary>
-    NewRoutes,
-
-    /// <summary>
-    /// A node was seen to need or install a snapshot. The event lasts from when the node was cut off until it had
-    /// caught up.
-    /// </summary>
-    Lag,
 
     /// <summary>A node accepted an admin call that it should have refused. Its name says what was wrong.</summary>
     AcceptedCall,

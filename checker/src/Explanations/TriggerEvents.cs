@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
-using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -43,11 +42,7 @@ internal static class TriggerEvents
                 .Where(entry => entry.Data is KilledAtPoint kill && trigger.HasName(kill.Point.Name))
                 .Select(At),
             TriggerEvent.LeadersApart => FindLeadersApart(timeline),
-            TriggerEvent.NewRoutes => IssueExplanation.FindNewRoutes(evidence).Concat(
-                from split in FindPeriods(Period.Faults(timeline).RemoveAll(fault => fault.Name != "split-range"))
-                select split with { Nodes = [] }),
             TriggerEvent.Snapshot => evidence.Snapshots,
-            TriggerEvent.Lag => FindLags(evidence),
             TriggerEvent.Log => FindLines(trigger.Line!, evidence),
             TriggerEvent.Elected => timeline
                 .Where(entry => !entry.Nodes.IsEmpty
@@ -63,18 +58,11 @@ internal static class TriggerEvents
 
         IEnumerable<TriggerWindow> FindPeriods(ImmutableArray<Period> periods) =>
             from period in periods
-            where trigger.HasName(period.Name) && (trigger.Does is null || period.Does((FaultActions)trigger.Does))
+            where trigger.HasName(period.Name)
             select new TriggerWindow(period.Nodes, period.Begin, period.End ?? timeline[^1].Time);
 
         bool HasError(string? text) => Parameters.Matches(trigger.Error, text);
     }
-
-    public static bool MayHave(this Leadership leadership, NodeRole role, string? node, long time) => role switch
-    {
-        NodeRole.Leader => leadership.MayLead(node, time),
-        NodeRole.Follower => leadership.MayFollow(node, time),
-        _ => true,
-    };
 
     public static IEnumerable<TriggerWindow> FindLeadersApart(ImmutableArray<RunEvent> timeline)
     {
@@ -106,10 +94,9 @@ internal static class TriggerEvents
             from node in evidence.Run.Nodes
             from line in evidence.Logs.ReadLines(node)
             where line.Time is not null && regex.IsMatch(line.Text)
-            let key = regex.Match(line.Text).Groups["key"]
-            select (Node: node, Time: line.Time!.Value, Key: key.Success ? key.Value : null);
-        return lines.Distinct().Select(line =>
-            new TriggerWindow([line.Node], line.Time - Parameters.ToNanoseconds(1), line.Time) { Key = line.Key });
+            select (Node: node, Time: line.Time!.Value);
+        return lines.Distinct()
+            .Select(line => new TriggerWindow([line.Node], line.Time - Parameters.ToNanoseconds(1), line.Time));
     }
 
     /// <summary>
@@ -120,18 +107,6 @@ internal static class TriggerEvents
         where stop.Error.Handlers.Any(handler =>
             trigger.Name.Any(name => FileSystemName.MatchesSimpleExpression(name, handler, ignoreCase: true)))
         select At(stop.Event);
-
-    private static IEnumerable<TriggerWindow> FindLags(RunEvidence evidence)
-    {
-        // A reply may have been forwarded, so none shows that its node is back.
-        var absences = Absences.Find(evidence.Run, successes: []);
-        var waits = Absences.FindLags(evidence.Run)
-            .Select(lag => new TriggerWindow([lag.Node], lag.Begin, Math.Min(lag.End, evidence.Run.Timeline[^1].Time)));
-        return
-            from seen in waits.Concat(evidence.Snapshots)
-            let left = absences.Where(one => seen.Concerns(one.Node) && one.Rejoined >= seen.Begin)
-            select seen with { Begin = left.Select(one => one.Begin).Append(seen.Begin).Min() };
-    }
 
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 

@@ -14,9 +14,6 @@ internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, l
     /// <summary>The end time of the trigger's effect on each node that had to catch up.</summary>
     public IReadOnlyDictionary<string, long>? UntilOn { get; init; }
 
-    /// <summary>The key that the event names; null if it concerns all.</summary>
-    public string? Key { get; init; }
-
     public bool Concerns(string? node) => Nodes.IsEmpty || Nodes.Contains(node ?? "");
 
     public bool Covers(long time) => time >= Begin && time <= Until;

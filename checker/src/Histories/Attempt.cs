@@ -13,7 +13,7 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     public long Latency => Completion.Time - Invocation.Time;
 
     /// <summary>The number of requests answered before a sequence failed; 0 for other operations.</summary>
-    public int AnsweredSteps => HasFailed && Invocation.Function == "sequence" && Completion.Value != Invocation.Value
+    private int AnsweredSteps => HasFailed && Invocation.Function == "sequence" && Completion.Value != Invocation.Value
         ? Math.Max(0, Completion.Value.Count - 1)
         : 0;
 

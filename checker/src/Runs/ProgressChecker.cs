@@ -102,14 +102,12 @@ internal sealed class ProgressChecker : IChecker
             CultureInfo.InvariantCulture,
             $"{happened.Nodes[0]} stayed at entry {replica.Applied} for {replica.IdleSeconds:0} s after all faults were healed, "
             + $"while its leader had committed entry {replica.Committed}{replica.InGroup}.");
-        var isAtSnapshot = replica.Snapshot > 1 && replica.Applied == replica.Snapshot;
-        if (isAtSnapshot)
+        if (replica.Snapshot > 1 && replica.Applied == replica.Snapshot)
             message += " It has applied nothing since its snapshot.";
         return new Finding(RunKinds.ReplicaStalled, message)
         {
             Node = happened.Nodes[0],
             Time = happened.Time,
-            Fact = isAtSnapshot ? FindingFact.IdleSinceSnapshot : null,
         };
     }
 

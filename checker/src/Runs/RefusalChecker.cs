@@ -77,7 +77,6 @@ internal sealed class RefusalChecker : IChecker
         {
             Time = start.Time,
             Variant = Signatures.Join(start.Name, isTelling ? way : null),
-            Fact = TamperedPhase.Find(run, start),
         };
     }
 

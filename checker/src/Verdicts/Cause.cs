@@ -42,9 +42,6 @@ internal sealed record Cause(string Mechanism, string What, Finding First, int F
     /// <summary>The faults and rollout steps that were active at, or last preceded, the first evidence.</summary>
     public string? After { get; init; }
 
-    /// <summary>Whether a final read finds contents that nothing explains, so that a write may be lost.</summary>
-    public bool HasWrongFinalRead { get; init; }
-
     /// <summary>The instrumented points at which a node was last killed or delayed before the first evidence.</summary>
     internal ImmutableArray<string> Points { get; init; } = [];
 

@@ -21,8 +21,6 @@ internal static class CauseJson
             json.WriteNumber("time"u8, time);
         if (cause.After is not null)
             json.WriteString("after"u8, cause.After);
-        if (cause.HasWrongFinalRead)
-            json.WriteBoolean("wrong-final-read"u8, value: true);
         if (cause.Known is not null)
         {
             json.WriteString("known"u8, cause.Known);
@@ -72,7 +70,6 @@ internal static class CauseJson
         Expected = JsonFields.OptionalText(cause, "expected"),
         Time = cause.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         After = JsonFields.OptionalText(cause, "after"),
-        HasWrongFinalRead = cause.TryGetProperty("wrong-final-read"u8, out var isWrong) && isWrong.GetBoolean(),
         Points = JsonFields.Texts(cause, "points"),
         Known = JsonFields.OptionalText(cause, "known"),
         Explained = JsonFields.OptionalText(cause, "explained"),

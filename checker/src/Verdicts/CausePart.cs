@@ -29,12 +29,5 @@ internal sealed record CausePart(
     /// <summary>Whether the checker found more than it can list.</summary>
     public bool Truncated { get; init; }
 
-    /// <summary>
-    /// The name of the incorrect state transition behind each violation; null if any violation lacks one.
-    /// </summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal ImmutableArray<string>? Steps { get; init; }
-
     internal string Mechanism => MechanismCatalogue.NameIn(Signature);
 }

@@ -20,15 +20,6 @@ public sealed record CheckResult(
 
     public ImmutableArray<Untested> NotTested { get; init; } = [];
 
-    /// <summary>Whether the operations of each key were checked without regard to any others.</summary>
-    internal bool HasIndependentKeys { get; init; }
-
-    /// <summary>The model of a store's API that gave this result, if one did.</summary>
-    internal string? Model { get; init; }
-
-    /// <summary>All mismatches that no known deviation of the API model explains, including unlisted ones.</summary>
-    internal ImmutableArray<Finding> Unexplained { get; init; } = [];
-
     /// <summary>Why requests failed or were slow, if this checker accounts for them.</summary>
     internal ImmutableArray<RequestCount> Requests { get; init; } = [];
 

@@ -180,5 +180,7 @@ internal static class CoverageKinds
     public static readonly FindingKind NotHealed = new("not-healed");
     public static readonly FindingKind NoStarts = new("no-starts");
     public static readonly FindingKind WrongFlags = new("wrong-flags");
+
+    /// <summary>Only verdicts of earlier releases have this kind.</summary>
     public static readonly FindingKind Quarantined = new("quarantined");
 }

@@ -6,17 +6,12 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Access"><c>reads</c> or <c>writes</c>.</param>
 /// <param name="Decided">Answered and checked.</param>
 /// <param name="Failed">Refused or not answered.</param>
-/// <param name="Excused">A known issue explains the failure, or weakened the check of the reply.</param>
-/// <param name="Skipped">Answered, but its checker was quarantined, or could not trust the clocks.</param>
+/// <param name="Excused">A known issue explains the failure.</param>
+/// <param name="Skipped">Answered, but its checker could not trust the clocks.</param>
 internal sealed record DecidedShare(string Workload, string Access, long Decided, long Failed, long Excused, long Skipped)
 {
     /// <summary>The name under which a checker counts the reads that it skipped.</summary>
     public const string SkippedReads = "skipped-reads";
-
-    /// <summary>
-    /// The number of requests checked only weakly: their replies could hold any mix of stored and sent values.
-    /// </summary>
-    public long Loose { get; init; }
 
     internal long Sent => Decided + Failed + Excused + Skipped;
 
@@ -24,10 +19,7 @@ internal sealed record DecidedShare(string Workload, string Access, long Decided
 
     public DecidedShare Add(DecidedShare other) => new(
         Workload, Access, Decided + other.Decided, Failed + other.Failed, Excused + other.Excused,
-        Skipped + other.Skipped)
-    {
-        Loose = Loose + other.Loose,
-    };
+        Skipped + other.Skipped);
 
     public override string ToString() => FormattableString.Invariant($"{Percent} % of {Sent:N0} {Access}");
 }

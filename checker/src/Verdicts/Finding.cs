@@ -76,9 +76,6 @@ public sealed record Finding(string Kind, string Message)
     /// </summary>
     internal string? Diagnosis { get; init; }
 
-    /// <summary>The name of the incorrect state transition, if the stored rows reveal one.</summary>
-    internal string? Step { get; init; }
-
     /// <summary>The request whose reply or effect is wrong, if the checker can tell.</summary>
     internal WrongRequest? Wrong { get; init; }
 
@@ -98,9 +95,6 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>The suggested format inventory entry, for a finding about an unknown format.</summary>
     internal InventoryLine? Addition { get; init; }
-
-    /// <summary>Tests whether data in an unknown format may hold writes or rows of a given history key.</summary>
-    internal Predicate<string>? HidesKey { get; init; }
 
     /// <summary>The name of the reporting checker. Only <see cref="CheckResult.Violations"/> sets it.</summary>
     internal string? Checker { get; init; }

@@ -40,16 +40,6 @@ internal sealed class FindingKind(string name, Mechanism? mechanism = null)
     /// <summary>Whether this kind means that a sidecar is missing a key change.</summary>
     public bool IsSidecarLag { get; init; }
 
-    /// <summary>
-    /// Whether a known issue may quarantine findings of this kind. Only consistency and availability kinds qualify, so
-    /// that cleartext, nonce, key, crash and new kinds always affect the verdict.
-    /// </summary>
-    public bool CanBeQuarantined
-    {
-        get => field || mechanism?.Scope is MechanismScope.Key or MechanismScope.Replicas or MechanismScope.Service;
-        init;
-    }
-
     public static implicit operator string(FindingKind kind) => kind.Name;
 
     public override string ToString() => name;

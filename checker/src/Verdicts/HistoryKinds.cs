@@ -9,6 +9,7 @@ internal static class HistoryKinds
     public static readonly FindingKind DirtyUpdate = new("dirty-update", RankedMechanisms.FailedWriteApplied);
     public static readonly FindingKind LostWrite = new("lost-write", RankedMechanisms.WriteLost);
 
+    /// <summary>Only verdicts of earlier releases have this kind.</summary>
     public static readonly FindingKind ObjectLost = new(
         "object-lost",
         Harm.LosesData,
@@ -49,26 +50,14 @@ internal static class HistoryKinds
     public static readonly FindingKind OutOfBounds = new("out-of-bounds", RankedMechanisms.NotLinearizable);
 
     public static readonly FindingKind RedisIncompatible = new(
-        "redis-incompatible", RankedMechanisms.RedisIncompatible)
-    {
-        CanBeQuarantined = true,
-    };
+        "redis-incompatible", RankedMechanisms.RedisIncompatible);
 
     public static readonly FindingKind DynamodbIncompatible = new(
-        "dynamodb-incompatible", RankedMechanisms.DynamodbIncompatible)
-    {
-        CanBeQuarantined = true,
-    };
+        "dynamodb-incompatible", RankedMechanisms.DynamodbIncompatible);
 
-    public static readonly FindingKind S3Incompatible = new("s3-incompatible", RankedMechanisms.S3Incompatible)
-    {
-        CanBeQuarantined = true,
-    };
+    public static readonly FindingKind S3Incompatible = new("s3-incompatible", RankedMechanisms.S3Incompatible);
 
-    public static readonly FindingKind SqsIncompatible = new("sqs-incompatible", RankedMechanisms.SqsIncompatible)
-    {
-        CanBeQuarantined = true,
-    };
+    public static readonly FindingKind SqsIncompatible = new("sqs-incompatible", RankedMechanisms.SqsIncompatible);
 
     public static readonly FindingKind ForeignReply = new("foreign-reply", RankedMechanisms.ForeignReply);
 
@@ -76,10 +65,7 @@ internal static class HistoryKinds
         "dequeued-twice",
         Harm.WrongAnswer,
         "an element was dequeued twice",
-        "an element that was enqueued once is dequeued at most once")
-    {
-        CanBeQuarantined = true,
-    };
+        "an element that was enqueued once is dequeued at most once");
 
     public static readonly FindingKind DuplicateId = new(
         "duplicate-id", Harm.WrongAnswer, "two requests were given the same id", "every generated id is unique");
@@ -88,19 +74,13 @@ internal static class HistoryKinds
         "incompatible-reads",
         Harm.WrongAnswer,
         "two reads contradict each other",
-        "of two reads of data that only grows, one includes the other")
-    {
-        CanBeQuarantined = true,
-    };
+        "of two reads of data that only grows, one includes the other");
 
     public static readonly FindingKind NotEmpty = new(
         "not-empty",
         Harm.WrongAnswer,
         "a queue that held an element was reported empty",
-        "a dequeue returns an element if the queue has one")
-    {
-        CanBeQuarantined = true,
-    };
+        "a dequeue returns an element if the queue has one");
 
     public static readonly FindingKind WrittenTwice = new(
         "written-twice",

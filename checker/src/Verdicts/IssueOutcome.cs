@@ -21,11 +21,8 @@ internal sealed record IssueOutcome(string Id)
     /// <summary>A clause that describes an observed symptom of the issue. It is not serialized.</summary>
     internal string? Sign { get; init; }
 
-    /// <summary>The evidence that was discounted or corrected because of the issue.</summary>
+    /// <summary>The evidence that was excused because of the issue.</summary>
     public ImmutableArray<ExcusedEvidence> Excused { get; init; } = [];
-
-    /// <summary>The checkers whose violations were set aside because of the issue. They count as not tested.</summary>
-    public ImmutableArray<string> Quarantined { get; init; } = [];
 
     /// <summary>The reasons why the issue was not applied to similar-looking findings.</summary>
     public ImmutableArray<string> Declined { get; init; } = [];

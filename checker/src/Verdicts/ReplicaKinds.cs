@@ -26,7 +26,6 @@ internal static class ReplicaKinds
     public static readonly FindingKind LogNotApplied = new("log-not-applied", RankedMechanisms.LogNotApplied)
     {
         Meaning = "A node's store does not match the committed log.",
-        CanBeQuarantined = true,
     };
 
     public static readonly FindingKind ValueTwice = new("value-twice", RankedMechanisms.WriteTwice)
@@ -64,10 +63,7 @@ internal static class ReplicaKinds
     public static readonly FindingKind OlderTermCommitted = new(
         "older-term-committed", RankedMechanisms.OlderTermCommitted);
 
-    public static readonly FindingKind RowNotLogged = new("row-not-logged", RankedMechanisms.RowNotLogged)
-    {
-        CanBeQuarantined = true,
-    };
+    public static readonly FindingKind RowNotLogged = new("row-not-logged", RankedMechanisms.RowNotLogged);
 
     public static readonly FindingKind LiveValueCollected = new(
         "live-value-collected",

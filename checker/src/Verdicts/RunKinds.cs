@@ -9,15 +9,11 @@ internal static class RunKinds
     public static readonly FindingKind Accepted = new("accepted", RankedMechanisms.ForbiddenCallAccepted);
     public static readonly FindingKind BareError = new("bare-error", RankedMechanisms.ErrorWithoutCode);
 
-    public static readonly FindingKind KeepsFailing = new("keeps-failing", RankedMechanisms.KeepsFailing)
-    {
-        CanBeQuarantined = true,
-    };
+    public static readonly FindingKind KeepsFailing = new("keeps-failing", RankedMechanisms.KeepsFailing);
 
     public static readonly FindingKind WritesKeepFailing = new("writes-keep-failing", RankedMechanisms.KeepsFailing)
     {
         Disruption = Disruption.Outage,
-        CanBeQuarantined = true,
     };
 
     public static readonly FindingKind Leftover = new(

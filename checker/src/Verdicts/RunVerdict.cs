@@ -46,8 +46,8 @@ internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>The number of each workload's requests that were actually checked. Empty in old verdicts.</summary>
     internal ImmutableArray<DecidedShare> Shares { get; init; } = [];
 
-    /// <summary>The result of repeating the plan; null unless the only new violation did not recur.</summary>
-    internal SeenOnce? SeenOnce { get; init; }
+    /// <summary>Whether an earlier release let the only new violation pass, because it did not recur.</summary>
+    internal bool PassedAsRare { get; init; }
 
     /// <summary>
     /// Runs all checkers. One that throws yields <see cref="Verdict.Unknown"/> without affecting the others, except

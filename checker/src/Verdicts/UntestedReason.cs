@@ -17,7 +17,7 @@ public enum UntestedReason
     /// <summary>A part of a check has nothing to decide in this run. This never affects a verdict.</summary>
     NotApplicable,
 
-    /// <summary>The check found violations, but a known issue makes it unreliable for this kind of plan.</summary>
+    /// <summary>Only in verdicts of earlier releases: a known issue set the check's violations aside.</summary>
     Quarantined,
 
     /// <summary>The campaign does not set out to test it. This never affects a verdict.</summary>

@@ -35,7 +35,8 @@ internal static class VerdictFile
         JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);
         JsonFields.WriteRecordsIfAny(json, "requests", verdict.Requests);
         JsonFields.WriteRecordsIfAny(json, "shares", verdict.Shares);
-        JsonFields.WriteRecordsIfAny<SeenOnce>(json, "seen-once", verdict.SeenOnce is { } once ? [once] : []);
+        if (verdict.PassedAsRare)
+            JsonFields.WriteRecordsIfAny(json, "seen-once", [new { Accepted = true }]);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }

@@ -17,7 +17,8 @@ internal static class VerdictParser
         Recoveries = JsonFields.Records<RecoveryTime>(root, "recoveries"),
         Requests = JsonFields.Records<RequestCount>(root, "requests"),
         Shares = JsonFields.Records<DecidedShare>(root, "shares"),
-        SeenOnce = JsonFields.Records<SeenOnce>(root, "seen-once").FirstOrDefault(),
+        PassedAsRare = root.TryGetProperty("seen-once"u8, out var rare)
+            && rare.EnumerateArray().Any(once => once.GetProperty("accepted"u8).GetBoolean()),
         Situations = SituationJson.Parse(root),
     };
 

@@ -16,26 +16,17 @@ internal sealed class DecidedSharesTests
     [Test]
     public void The_shares_of_two_runs_add_up()
     {
-        var share = new DecidedShare("w", "reads", 1, 2, 3, 4) { Loose = 1 };
+        var share = new DecidedShare("w", "reads", 1, 2, 3, 4);
 
-        Assert.That(share.Add(share), Is.EqualTo(new DecidedShare("w", "reads", 2, 4, 6, 8) { Loose = 2 }));
+        Assert.That(share.Add(share), Is.EqualTo(new DecidedShare("w", "reads", 2, 4, 6, 8)));
     }
 
     [Test]
     public void A_weakened_read_counts_as_explained_only_in_a_workload_with_a_violation()
     {
-        Assert.That(Count(Result(Stale))[0], Is.EqualTo(new DecidedShare("c", "reads", 2, 1, 1, 0) { Loose = 2 }));
+        Assert.That(Count(Result(Stale))[0], Is.EqualTo(new DecidedShare("c", "reads", 2, 1, 1, 0)));
         Assert.That(Count(Result(Stale with { Operations = [11] }))[0].Excused, Is.Zero);
         Assert.That(Count(Result(Stale with { Capture = "final" }))[0].Excused, Is.Zero);
-    }
-
-    [Test]
-    public void A_quarantined_checker_has_decided_nothing()
-    {
-        Untested[] gaps = [new(UntestedReason.NotReached, "", ""), new(UntestedReason.Quarantined, "", "")];
-
-        Assert.That(Decide(Result(Stale) with { NotTested = [.. gaps] }), Is.EqualTo([(0L, 2L), (0L, 1L)]));
-        Assert.That(Decide(Result(Stale) with { NotTested = [gaps[0]] }), Is.EqualTo([(2L, 0L), (1L, 0L)]));
     }
 
     [Test]
@@ -51,7 +42,7 @@ internal sealed class DecidedSharesTests
         var (evidence, workloads) = Create(Result());
         var context = new ExplanationContext(evidence, new("K-1", "K-1", []));
         context.Explained.Add(Stale with { Capture = capture });
-        evidence.History.Weakened.Add((2 * reads) - 1);
+        evidence.Weakened.Add((2 * reads) - 1);
 
         var result = ExcusedWorkloads.Check(evidence, [context], workloads).SingleOrDefault(Result());
 
@@ -73,9 +64,8 @@ internal sealed class DecidedSharesTests
         var sketch = new RunSketch();
         for (var call = 0; call < 6; call++)
             sketch.Call(call, "n1", call == 3 ? "write" : "read", "k", call == 4 ? "no leader" : null);
-        var evidence = new RunEvidence(sketch.Run, [result], ClientRequest.Of, CancellationToken.None);
-        evidence.History.Weakened.Add(1);
-        evidence.LooselyChecked.UnionWith([3, 5, 9]);
+        var evidence = new RunEvidence(sketch.Run, [result], ClientRequest.Of);
+        evidence.Weakened.Add(1);
         return (evidence, [new("c", new History([.. sketch.Run.History.Take(10)]))]);
     }
 }

@@ -16,7 +16,7 @@ internal static class EvidenceSketch
         ImmutableSortedDictionary<string, long>.Empty);
 
     public static RunEvidence ToEvidence(this RunRecord run, params Finding[] findings) =>
-        new(run, [Result(findings)], run.RequestOf ?? ClientRequest.Of, CancellationToken.None);
+        new(run, [Result(findings)], run.RequestOf ?? ClientRequest.Of);
 
     public static ExplanationContext ApplyEntry(this RunRecord run, IssueExplanation entry, params Finding[] findings)
     {

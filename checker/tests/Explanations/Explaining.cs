@@ -29,7 +29,7 @@ internal static class Explaining
             {
                 Workloads = [new("registers", run.History)],
             };
-        return second.Apply(RunVerdict.Judge(run, checkers, CancellationToken.None), [issue], CancellationToken.None);
+        return second.Apply(RunVerdict.Judge(run, checkers, CancellationToken.None), [issue]);
     }
 
     /// <summary>"known" or "new" for each kind of cause that an invalid run has.</summary>

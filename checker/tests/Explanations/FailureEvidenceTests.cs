@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Causes;
-using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
@@ -51,7 +50,7 @@ internal sealed class FailureEvidenceTests
         if (resumed is { } time)
             sketch.Call(time, "n1", "write", "k", value: "1");
         var read = sketch.Call(second, node, "read", "k", readError);
-        return sketch.Run.ApplyEntry(Unregistered).History.Weakened.Contains(read);
+        return sketch.Run.ApplyEntry(Unregistered).Evidence.Weakened.Contains(read);
     }
 
     [Test]
@@ -61,20 +60,6 @@ internal sealed class FailureEvidenceTests
             .Calls(12, 20, "n3", "write", Timeout);
 
         Assert.That(sketch.Explain(Unregistered).Labels(), Is.EqualTo("new"));
-    }
-
-    [TestCase("write", "known")]
-    [TestCase("other", "new")]
-    public void A_log_line_that_names_a_key_explains_only_that_key(string key, string labels)
-    {
-        var locked = new FailuresExplanation("locked")
-        {
-            ShownBy = new IssueTrigger(TriggerEvent.Log) { Line = @"(?<key>\w+) is locked" },
-        };
-
-        var verdict = Logged("n1", $"{key} is locked").Calls(11, 20, "n1", "write", Timeout).Explain(locked);
-
-        Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }
 
     [TestCase("o2", 0, "known")]
@@ -105,18 +90,16 @@ internal sealed class FailureEvidenceTests
         Assert.That(verdict.Issues.Single().Declined, Has.One.Contains(Unregistered.Error));
     }
 
-    [TestCase(50u, "replica-stalled", "known")]
-    [TestCase(51u, "replica-stalled", "new")]
-    [TestCase(50u, "died", "new")]
-    public void Findings_are_matched_by_kind_and_fact(uint applied, string kind, string labels)
+    [TestCase("replica-stalled", "known")]
+    [TestCase("died", "new")]
+    public void Findings_are_matched_by_kind(string kind, string labels)
     {
         var run = new RunSketch()
-            .Event(30, "raft", ReplicaObserved.Name, "n2", new ReplicaObserved(applied, 90, 50, 20)).Run;
+            .Event(30, "raft", ReplicaObserved.Name, "n2", new ReplicaObserved(50, 90, 50, 20)).Run;
         var stalled = new FindingsExplanation
         {
             Signature = ["replica-stalled"],
             FindingKind = kind,
-            Fact = FindingFact.IdleSinceSnapshot,
         };
 
         var verdict = Explaining.Explain(run, new("K-1", "K-1", [stalled]), new ProgressChecker());

@@ -101,7 +101,7 @@ internal sealed class IssueReportTests
     }
 
     [Test]
-    public void A_sign_on_the_disks_reports_the_total_of_corrected_operations()
+    public void Counts_of_one_unit_are_added_and_the_disks_are_a_sign()
     {
         var context = new RunSketch().Run.ApplyEntry(Excuse("other"));
         context.HasDiskEvidence = true;
@@ -110,18 +110,14 @@ internal sealed class IssueReportTests
         context.Count(1, 5, "writes");
 
         Assert.That(context.Outcome.Excused[0], Is.EqualTo(new ExcusedEvidence(3, 9, "reads")));
-        new[] { IssueSigns.Find(context) }.AssertSnapshot();
+        Assert.That(IssueSigns.Find(context), Is.EqualTo("the disks show it"));
     }
 
-    [TestCase(false, false, ExpectedResult = 1)]
-    [TestCase(true, false, ExpectedResult = 0)]
-    [TestCase(false, true, ExpectedResult = 0)]
-    public int Requests_count_as_the_trigger_only_for_failures_without_another_trigger(bool needsStart, bool needsFault) =>
-        Fail("other").Run.ApplyEntry(new FailuresExplanation("locked")
-        {
-            When = needsStart ? new(TriggerEvent.Start) : null,
-            Disturbed = needsFault,
-        }).Outcome.Triggers;
+    [TestCase(false, ExpectedResult = 1)]
+    [TestCase(true, ExpectedResult = 0)]
+    public int Requests_count_as_the_trigger_only_for_failures_without_another_trigger(bool needsStart) => Fail("other")
+        .Run.ApplyEntry(new FailuresExplanation("locked") { When = needsStart ? new(TriggerEvent.Start) : null })
+        .Outcome.Triggers;
 
     [Test]
     public void A_reason_for_declining_is_shown_only_beside_a_violation([Values] bool isProvoked)
@@ -130,39 +126,13 @@ internal sealed class IssueReportTests
 
         var verdict = Check(
             Result(Stale),
-            new("K-1", "K-1", [late, new StaleReadsExplanation { Age = 1 }]) { IsProvoked = isProvoked },
+            new("K-1", "K-1", [late]) { IsProvoked = isProvoked },
             new("K-2", "K-2", [Excuse("stale-read")]));
 
         Assert.That(
             verdict.Issues.Where(one => one.Id == "K-1").Select(one => one.Declined.Length + one.Excused.Length),
             isProvoked ? Is.EqualTo([0]) : Is.Empty);
     }
-
-    [Test]
-    public void A_quarantine_covers_only_anomalies_and_missing_witnesses()
-    {
-        var first = Result(Stale, Reused) with
-        {
-            NotTested = [new(UntestedReason.NotReached, "a", ""), new(UntestedReason.Unsupported, "b", "")],
-        };
-
-        var verdict = Check(
-            first, new("K-1", "K-1", []) { Quarantines = ["c"] }, new("K-2", "K-2", []) { IsProvoked = true });
-
-        Assert.That(verdict.Remaining[0].ListKinds(), Is.EqualTo("nonce-reused quarantined?"));
-        Assert.That(
-            verdict.Remaining[0].NotTested.Select(gap => $"{gap.Name}{gap.Issue}"), Is.EqualTo(["aK-1", "b", "cK-1"]));
-        Assert.That(verdict.Issues.Select(one => one.Quarantined.Length), Is.EqualTo([1, 0]));
-        verdict.Issues[0].Declined.Add($"{verdict.Issues[0].Excused.Single()}")
-            .Add(verdict.Remaining[0].Findings[1].Message).AssertSnapshot();
-    }
-
-    [TestCase("b", true, ExpectedResult = Verdict.Unknown)]
-    [TestCase("b", false, ExpectedResult = Verdict.Invalid)]
-    [TestCase("a", true, ExpectedResult = Verdict.Invalid)]
-    public Verdict An_unknown_format_of_its_key_may_hide_the_proof_of_a_listed_bug(string key, bool hasList) => Check(
-        Result(Stale, new("format-version", "") { IsDoubt = true, HidesKey = hidden => hidden == key }),
-        hasList ? [new ExplainedIssue("K-1", "K-1", [])] : []).Verdict;
 
     private static RunSketch Fail(string error)
     {
@@ -180,6 +150,6 @@ internal sealed class IssueReportTests
     {
         var sketch = new RunSketch();
         sketch.Call(5, "n2", "read", "b");
-        return new SecondCheck(sketch.Run, (_, _) => result).Apply(new([result]), [.. issues], CancellationToken.None);
+        return new SecondCheck(sketch.Run, (_, _) => result).Apply(new([result]), [.. issues]);
     }
 }

@@ -29,12 +29,10 @@ internal sealed class IssueTryTests
         });
     }
 
-    [TestCase("read", NodeRole.Follower, ExpectedResult = 10)]
-    [TestCase("read", NodeRole.Leader, ExpectedResult = 20)]
-    [TestCase("write", NodeRole.Follower, ExpectedResult = 0)]
-    public int An_attempt_must_match_the_command_and_node_role(string command, NodeRole role) => Count(
-        new RunSketch().Elect(1, "n1").Calls(20, 22, "n1", "read").Calls(22, 23, "n2", "read"),
-        new IssueTry { Operation = "^ok ", Commands = [command], Through = role });
+    [TestCase("read", ExpectedResult = 20)]
+    [TestCase("write", ExpectedResult = 0)]
+    public int An_attempt_must_match_the_command(string command) => Count(
+        new RunSketch().Calls(20, 22, "n1", "read"), new IssueTry { Operation = "^ok ", Commands = [command] });
 
     [TestCase("read", "invalid request", ExpectedResult = true)]
     [TestCase("read", "timeout", ExpectedResult = false)]

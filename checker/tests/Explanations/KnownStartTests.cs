@@ -1,12 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
-using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Histories;
-using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -38,34 +35,10 @@ internal sealed class KnownStartTests
         var finding = new Finding(kind, "") { Node = "n1", Time = RunSketch.At(5), Key = $"keys.{key}.local_epoch" };
         CheckResult result = new("registry", Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty);
         var context = new ExplanationContext(
-            new RunEvidence(run, [result], ClientRequest.Of, CancellationToken.None), new("K-1", "K-1", []));
+            new RunEvidence(run, [result], ClientRequest.Of), new("K-1", "K-1", []));
 
         context.Apply(new ReplayedBootstrapExplanation());
 
         return context.Excuses(finding);
-    }
-
-    [TestCase("rotate-storage", ExpectedResult = FindingFact.BeforeRaftCutover)]
-    [TestCase("rotate-storage enable-raft-envelope", ExpectedResult = null)]
-    [TestCase("enable-raft-envelope rotate-storage rotate-raft", ExpectedResult = null)]
-    [TestCase("enable-raft-envelope rotate-raft rotate-storage", ExpectedResult = FindingFact.EncryptedStorageRotation)]
-    public FindingFact? A_missed_refusal_records_the_phase_of_its_node(string steps)
-    {
-        using var file = SidecarFile.Of(Sketch.Node("n1").Image("final"))!.Open();
-        var sidecar = JsonNode.Parse(file)!;
-        if (!steps.Contains("enable", StringComparison.Ordinal))
-            sidecar["raft_envelope_cutover_index"] = 0;
-        var sketch = new RunSketch();
-        foreach (var step in steps.Split(' '))
-        {
-            sketch.Event(1, RunEventKind.RolloutEnd, step, data: new RolloutEnded(RolloutResult.Done)
-            {
-                StorageKey = step == "rotate-storage" ? (uint?)sidecar["active"]!["storage"] : null,
-                RaftKey = step == "rotate-raft" ? (uint?)sidecar["active"]!["raft"] : null,
-            });
-        }
-
-        return sketch.Event(2, RunEventKind.Note, SidecarKept.Note, "n1", new SidecarKept(sidecar.ToJsonString(), 0))
-            .Start(3, "n1", StartReason.OlderSidecar).Check(new RefusalChecker()).Findings.Single().Fact;
     }
 }

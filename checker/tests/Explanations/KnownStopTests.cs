@@ -1,18 +1,15 @@
-using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Wal;
 using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
-using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
-/// <summary>The disks are those of real nodes: three after a known stop, and the healthy <c>rotated</c>.</summary>
+/// <summary>The disks are those of real nodes: three after a known stop, and the healthy <c>phase1</c>.</summary>
 internal sealed class KnownStopTests
 {
     private const string Error = "the registry lacks this writer";
@@ -22,21 +19,6 @@ internal sealed class KnownStopTests
         Signature = [$"node-down: {Error}"],
         When = new IssueTrigger(TriggerEvent.Start) { Seconds = 5 },
     };
-
-    /// <summary>The node ran again and installed its leader's snapshot before it was captured.</summary>
-    [TestCase(2, 0, ExpectedResult = "known")]
-    [TestCase(3, 0, ExpectedResult = "new")]
-    [TestCase(3, 1, ExpectedResult = "unproven")]
-    public string A_later_log_rules_a_stop_out_only_if_it_is_whole(byte commit, int segment)
-    {
-        var wal = new ForgedWal().Entry(1, 2, []).Entry(1, 3, [])
-            .Append((ulong)WalRecordType.HardState, [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(3, commit)])
-            .Append((ulong)WalRecordType.Snapshot, [.. ForgedWal.Field(1, 3), .. ForgedWal.Field(2, 1)])
-            .Append((ulong)WalRecordType.Snapshot, [.. ForgedWal.Field(1, 9), .. ForgedWal.Field(2, 2)]);
-        var disk = new Disk("n1").With($"data/n1/wal/{segment:x16}-0000000000000000.wal", wal.ToArray());
-
-        return Check(StopProof.SnapshotAboveCommit, disk.Image, Refused().Start(10.5, "n1"));
-    }
 
     [TestCase(0, ExpectedResult = "new")]
     [TestCase(4, ExpectedResult = "new")]
@@ -72,29 +54,12 @@ internal sealed class KnownStopTests
     [TestCase(StopProof.NoRegistryRow, "restart-after-bootstrap", "new")]
     [TestCase(StopProof.ConflictingKeys, "double-bootstrap", "known")]
     [TestCase(StopProof.ConflictingKeys, "restart-after-rotation", "new")]
-    [TestCase(StopProof.SidecarBehindSnapshot, "rotated", "known")]
-    [TestCase(StopProof.SidecarBehindSnapshot, "restart-after-rotation", "new")]
-    [TestCase(StopProof.SnapshotAboveCommit, "rotated", "new")]
     public void A_stop_is_known_only_if_the_disk_shows_its_reason(StopProof proof, string capture, string labels) =>
         Assert.That(Check(proof, Captured.Image(capture)), Is.EqualTo(labels));
 
-    [TestCase(2, StopProof.SnapshotAboveCommit, "known")]
-    [TestCase(3, StopProof.SnapshotAboveCommit, "new")]
-    [TestCase(3, StopProof.EmptyLog, "new")]
-    public void The_log_shows_whether_a_snapshot_was_committed(byte commit, StopProof proof, string labels)
-    {
-        // The fields of a hard state are term and commit index, and those of a snapshot index and term.
-        var wal = new ForgedWal().Entry(1, 2, []).Entry(1, 3, [])
-            .Append((ulong)WalRecordType.HardState, [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(3, commit)])
-            .Append((ulong)WalRecordType.Snapshot, [.. ForgedWal.Field(1, 3), .. ForgedWal.Field(2, 1)]);
-        var disk = new Disk("n1").With("data/n1/wal/0000000000000000-0000000000000000.wal", wal.ToArray());
-
-        Assert.That(Check(proof, disk.Image), Is.EqualTo(labels));
-    }
-
     [Test]
     public void A_lasting_stop_is_new_if_the_node_then_starts_without_a_repair(
-        [Values(StopProof.SidecarBehindSnapshot, StopProof.KeyEntryReplayed, StopProof.NoRegistryRow)]
+        [Values(StopProof.KeyEntryReplayed, StopProof.NoRegistryRow)]
         StopProof proof) =>
         Assert.That(Refused().Start(11, "n1").Explain(Stop with { Proof = proof }).Labels(), Is.EqualTo("new"));
 
@@ -110,17 +75,6 @@ internal sealed class KnownStopTests
     public bool A_listed_function_matches_only_its_own_panics(string signature) =>
         new NodeDownExplanation { PanicIn = ["kv.e", "kv.f"] }.Lists(signature);
 
-    [TestCase(0UL, 20, "new")]
-    [TestCase(9999UL, 20, "known")]
-    [TestCase(9999UL, 11, "new")]
-    public void The_sidecar_that_a_repair_replaced_is_evidence_too(ulong snapshot, int start, string labels)
-    {
-        var kept = new SidecarKept(Encoding.UTF8.GetString(RealNode.Sidecar), snapshot);
-        var sketch = Refused().Event(12, RunEventKind.Note, SidecarKept.Note, "n1", kept).Start(start, "n1");
-
-        Assert.That(sketch.Explain(Stop with { Proof = StopProof.SidecarBehindSnapshot }).Labels(), Is.EqualTo(labels));
-    }
-
     [TestCase(StartReason.Restart, "n1", "known")]
     [TestCase(StartReason.Restart, "n2", "known new")]
     [TestCase(StartReason.Newcomer, "n2", "known")]
@@ -131,26 +85,11 @@ internal sealed class KnownStopTests
                 .Labels(),
             Is.EqualTo(labels));
 
-    [TestCase(150, "known")]
-    [TestCase(151, "new")]
-    public void A_node_may_forget_its_snapshot_but_no_entry_after_it(int commit, string labels)
+    [TestCase(12, "known")]
+    [TestCase(20, "new")]
+    public void A_late_exit_needs_a_log_line_within_the_trigger(int second, string labels)
     {
-        var sketch = new RunSketch()
-            .Event(5, RunEventKind.Note, RunNote.SnapshotInstalled, "n1", new SnapshotInstalled(150, 120))
-            .Start(9, "n1").Exit(10, "n1", $"panic: tocommit({commit}) is out of range [lastIndex(120)].");
-
-        var verdict = sketch.Explain(Stop with { Error = "tocommit", Proof = StopProof.NoEntryAfterSnapshot });
-
-        Assert.That(verdict.Labels(), Is.EqualTo(labels));
-    }
-
-    [TestCase(12, "fsm-snap", "known")]
-    [TestCase(12, "fsm.db", "new")]
-    [TestCase(20, "fsm-snap", "new")]
-    public void A_late_exit_needs_a_log_line_within_the_fault_about_the_failing_part(
-        int second, string part, string labels)
-    {
-        var error = $"open /n1/{part}/1.tmp: operation not permitted";
+        var error = "open /n1/fsm-snap/1.tmp: operation not permitted";
         var began = new FaultBegan("f1") { Actions = FaultActions.FailsWrites, FailingPlace = Place.Snapshots };
         var sketch = new RunSketch().Event(10, RunEventKind.FaultBegin, "broken", "n1", began)
             .Event(15, RunEventKind.FaultEnd, "broken", "n1", new FaultEnded("f1", null))
@@ -160,7 +99,6 @@ internal sealed class KnownStopTests
         var late = new NodeDownExplanation
         {
             Error = "engine stopped",
-            Proof = StopProof.FailedWrite,
             When = new IssueTrigger(TriggerEvent.Fault) { Seconds = 1 },
         };
 
@@ -197,9 +135,9 @@ internal sealed class KnownStopTests
 
     private static RunSketch Refused() => new RunSketch().Refuse(10, "n1", Error);
 
-    private static string Check(StopProof proof, DiskImage disk, RunSketch? sketch = null)
+    private static string Check(StopProof proof, DiskImage disk)
     {
-        var run = (sketch ?? Refused()).Event(11, RunEventKind.Capture, disk.Label, "n1").Run with { Disks = [disk] };
+        var run = Refused().Event(11, RunEventKind.Capture, disk.Label, "n1").Run with { Disks = [disk] };
         var verdict = Explaining.Explain(run, new ExplainedIssue("K-1", "K-1", [Stop with { Proof = proof }]));
         return verdict.Remaining.Any(result => result is { Checker: "excused", Verdict: Verdict.Unknown })
             ? "unproven"

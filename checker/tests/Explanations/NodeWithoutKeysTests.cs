@@ -38,7 +38,7 @@ internal sealed class NodeWithoutKeysTests
             .Fault(14, 16, "pause", "n3").Start(40, "n2", StartReason.RebuiltSidecar)
             .Event(30, RunEventKind.Note, RunNote.SnapshotInstalled, "n3", new SnapshotInstalled(50, 9));
         Array.ForEach([1, 20, 50], time => sketch.Call(time, "n1", "write", "k"));
-        var evidence = new RunEvidence(sketch.Run, [], ClientRequest.Of, CancellationToken.None);
+        var evidence = new RunEvidence(sketch.Run, [], ClientRequest.Of);
         var node = NodeWithoutKeys.Find(evidence, "n2", new(["n2"], RunSketch.At(10), RunSketch.At(10)))!;
 
         var lines =

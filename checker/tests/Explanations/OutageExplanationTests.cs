@@ -155,14 +155,13 @@ internal sealed class OutageExplanationTests
         Assert.That(sketch.Explain(Barrier).Labels(), Is.EqualTo("known new"));
     }
 
-    [TestCase("read", "n2", "known")]
-    [TestCase("write", "n2", "new")]
-    [TestCase("read", "n1", "new")]
-    public void Failures_are_explained_for_their_command_and_role(string command, string node, string labels)
+    [TestCase("read", "known")]
+    [TestCase("write", "new")]
+    public void Failures_are_explained_for_their_command(string command, string labels)
     {
         var sketch =
-            new RunSketch().Elect(0.5, "n1").Calls(1, 2, "n1", "read").Calls(2, 12, node, command, "invalid request");
-        var explanation = new FailuresExplanation("invalid request") { Commands = ["read"], Through = NodeRole.Follower };
+            new RunSketch().Elect(0.5, "n1").Calls(1, 2, "n1", "read").Calls(2, 12, "n2", command, "invalid request");
+        var explanation = new FailuresExplanation("invalid request") { Commands = ["read"] };
 
         Assert.That(sketch.Explain(explanation).Labels(), Is.EqualTo(labels));
     }

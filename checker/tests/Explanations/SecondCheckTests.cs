@@ -8,49 +8,21 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
 internal sealed class SecondCheckTests
 {
-    private static readonly Finding Stale = new("stale-read", "") { Key = "a", Operations = [1] };
-    private static readonly Finding Gap = new("not-reached", "") { IsDoubt = true };
+    private static readonly Finding Failing = new("keeps-failing", "") { Operations = [3] };
     private static readonly Finding Row =
         new("nonce-reused", "twice") { Key = "k", Node = "n1", File = "f", Capture = "final" };
-    private static readonly StaleReadsExplanation Old = new() { Age = 1 };
     private static readonly FindingsExplanation Reused = new() { Signature = ["nonce-reused"] };
 
-    [TestCase(false, ExpectedResult = "a b")]
-    [TestCase(true, ExpectedResult = "a b; all")]
-    public string Only_corrected_and_invalid_keys_are_checked_again_unless_a_sample_changes(bool hasNewDoubt)
-    {
-        var asked = new List<string>();
-        var first = Result(Stale) with { HasIndependentKeys = true };
-        Check(first, Old, run =>
-        {
-            asked.Add(string.Join(' ', (run.OnlyKeys?.AsEnumerable() ?? ["all"]).Order(StringComparer.Ordinal)));
-            return Result(hasNewDoubt ? [Gap] : []);
-        });
-        return string.Join("; ", asked);
-    }
-
     [Test]
-    public void A_failed_recheck_leaves_the_finding_new([Values("checker-failed", "malformed-history")] string kind)
+    public void A_failed_recheck_leaves_the_finding_new()
     {
-        var verdict = Check(Result(Stale), Old, _ => Result(new Finding(kind, "why") { IsDoubt = true }));
+        var verdict = Check(
+            Result(Failing),
+            new FailuresExplanation("locked"),
+            _ => Result(new Finding("checker-failed", "why") { IsDoubt = true }));
 
         Assert.That(verdict.Labels(), Is.EqualTo("new"));
-        Assert.That(verdict.Issues.Single().Declined.Single(), Does.EndWith("corrected history: why"));
-    }
-
-    [TestCase(false, "K-1")]
-    [TestCase(true, null)]
-    public void A_witness_belongs_to_the_issue_whose_correction_removed_it(bool wasMissing, string? issue)
-    {
-        var after = Result(Gap, Gap with { Kind = "unreadable" }) with
-        {
-            NotTested = [new(UntestedReason.NotReached, "a", ""), new(UntestedReason.Quarantined, "b", "")],
-        };
-
-        var left = Check(Result(wasMissing ? [Stale, Gap] : [Stale]), Old, _ => after).Remaining.Single();
-
-        Assert.That(left.Findings.Select(one => one.Issue), Is.EqualTo([issue, null]));
-        Assert.That(left.NotTested.Select(one => one.Issue), Is.EqualTo([issue, null]));
+        Assert.That(verdict.Issues.Single().Declined.Single(), Does.EndWith("excused requests: why"));
     }
 
     [Test]
@@ -74,7 +46,7 @@ internal sealed class SecondCheckTests
         FindingsExplanation[] others =
         [
             exact with { Checker = "x" }, exact with { FindingKind = "x" }, exact with { Message = "x" },
-            exact with { Key = "x" }, exact with { File = "x" }, exact with { Fact = FindingFact.BeforeRaftCutover },
+            exact with { Key = "x" }, exact with { File = "x" }, exact with { Fact = FindingFact.RowAndEntry },
             exact with { AtMost = 1 },
         ];
 
@@ -94,8 +66,8 @@ internal sealed class SecondCheckTests
     {
         var sketch = new RunSketch();
         sketch.Call(5, "n1", "read", "b");
-        sketch.Call(6, "n1", "write", "c");
+        sketch.Call(6, "n1", "write", "c", "locked");
         return new SecondCheck(sketch.Run, (_, run) => again!(run))
-            .Apply(new RunVerdict([first]), [new("K-1", "K-1", [entry])], CancellationToken.None);
+            .Apply(new RunVerdict([first]), [new("K-1", "K-1", [entry])]);
     }
 }

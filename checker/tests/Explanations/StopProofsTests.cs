@@ -70,38 +70,6 @@ internal sealed class StopProofsTests
             Sketch.Entry(index, ForgedCluster.Rotation(1, key, 1, [wrapped], Sketch.Node("n1")));
     }
 
-    [TestCase("n1", 6, 151UL, 1, ExpectedResult = false)]
-    [TestCase("n1", 6, 150UL, 1, ExpectedResult = true)]
-    [TestCase("n2", 6, 151UL, 1, ExpectedResult = true)]
-    [TestCase("n1", 12, 151UL, 1, ExpectedResult = true)]
-    [TestCase("n1", 6, 151UL, 7, ExpectedResult = true)]
-    public bool? An_earlier_capture_of_the_same_member_shows_that_it_lost_more_than_a_snapshot(
-        string node, int captured, ulong commit, int joined) => Check(
-        StopProof.NoEntryAfterSnapshot,
-        Install(5).Start(joined, "n1", StartReason.Newcomer).Start(8, "n1")
-            .Event(captured, RunEventKind.Capture, "kill", "n1"),
-        Sketch.Node(node).CommittedTo(commit).Image("kill"));
-
-    [TestCase(5, ExpectedResult = true)]
-    [TestCase(30, ExpectedResult = null)]
-    public bool? A_snapshot_counts_only_before_the_stop(int second) =>
-        Check(StopProof.NoEntryAfterSnapshot, Install(second));
-
-    [TestCase(150UL, ExpectedResult = true)]
-    [TestCase(140UL, ExpectedResult = false)]
-    public bool? The_log_of_any_group_can_show_the_snapshot(ulong index) => Check(
-        StopProof.NoEntryAfterSnapshot, new(),
-        AddGroup(Sketch.Node("n1", [.. Sketch.Empty(1, 3), new(2, index, []) { IsSnapshot = true }])));
-
-    [Test]
-    public void One_group_with_a_snapshot_above_its_commit_index_is_enough()
-    {
-        var node = Sketch.Node(
-            "n1", [.. Sketch.Empty(2, 3), new(2, 2, []) { Commit = 2 }, new(2, 3, []) { IsSnapshot = true }]);
-
-        Assert.That(Check(StopProof.SnapshotAboveCommit, new(), AddGroup(node)), Is.True);
-    }
-
     [TestCase(RunEventKind.Note, "other", ExpectedResult = true)]
     [TestCase(RunEventKind.Tampered, "other", ExpectedResult = null)]
     [TestCase(RunEventKind.Note, RunNote.SidecarRebuilt, ExpectedResult = null)]
@@ -134,12 +102,6 @@ internal sealed class StopProofsTests
 
         return new StoppedNode(run.Run.ToEvidence(), stop).FirstReport.Time!.Value / RunSketch.At(1);
     }
-
-    private static DiskImage AddGroup(ForgedNode node) => node
-        .WithFile("data/n1/group-2/wal/0000000000000000-0000000000000000.wal", new ForgedWal().ToArray()).Image("stop");
-
-    private static RunSketch Install(int second) => new RunSketch().Event(40, RunEventKind.Healed, "").Log(
-        "n1", "2026/01/01 00:00:00 ready", $"2026/01/01 00:00:{second:00} restored snapshot [index: 150, term: 2]");
 
     private static bool? Check(StopProof proof, RunSketch sketch, params DiskImage[] disks) =>
         StopProofs.Check(proof, Stop(sketch, disks));

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Tests.Causes;
-using Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
@@ -55,7 +54,7 @@ internal sealed class TriggerBoundsTests
             StopsWrites = true,
             When = After(TriggerEvent.Start),
             ShownBy = isIndirect ? After(TriggerEvent.Start) : null,
-        }).History.Weakened.Count;
+        }).Evidence.Weakened.Count;
     }
 
     [TestCase("n1", ExpectedResult = 1)]
@@ -65,18 +64,7 @@ internal sealed class TriggerBoundsTests
         var sketch = new RunSketch().Start(4, "n1");
         sketch.Call(5, node, "write", "k", "shut");
         return sketch.Run.ApplyEntry(new FailuresExplanation("shut") { When = After(TriggerEvent.Start) })
-            .History.Weakened.Count;
-    }
-
-    [TestCase(13.85, ExpectedResult = 13.85)]
-    [TestCase(13.9, ExpectedResult = 10)]
-    [TestCase(15, ExpectedResult = 10)]
-    public double A_read_may_be_as_old_as_the_earliest_fault_that_had_ended(double second)
-    {
-        var sketch = new RunSketch().Fault(10, 14, "pause", "n1").Fault(14.2, 14.5, "pause", "n1");
-        sketch.Call(second, "n1", "read", "k");
-        return sketch.Run.ApplyEntry(new StaleReadsExplanation { When = After(TriggerEvent.Fault) })
-            .History.ApplyTo(sketch.Run).History[0].Time / 1e9;
+            .Evidence.Weakened.Count;
     }
 
     [TestCase("pause", "n1", ExpectedResult = false)]
@@ -96,7 +84,9 @@ internal sealed class TriggerBoundsTests
     [TestCase("GET", ExpectedResult = 0)]
     public int Any_command_of_a_request_can_be_a_trigger(string name)
     {
-        var run = new LoggedRun { RequestOf = _ => new(["MULTI", "EXEC"], true, false) }.Calls("write k 1").ToRecord();
+        var sketch = new RunSketch();
+        sketch.Call(1, "n1", "write", "k");
+        var run = sketch.Run with { RequestOf = _ => new(["MULTI", "EXEC"], true, false) };
         return new IssueTrigger(TriggerEvent.Request) { Name = [name] }.FindWindows(run.ToEvidence()).Count;
     }
 

@@ -25,7 +25,6 @@ internal sealed class TriggerTests
             (new(TriggerEvent.FailedStep) { Until = new(TriggerEvent.Start), AnyNode = true },
                 " 1-1 until 6,  2-2 until 5"),
             (new(TriggerEvent.AcceptedCall) { Name = ["*epoch"] }, "n1 4-4"),
-            (new(TriggerEvent.NewRoutes), "n1n2n3 10-11"),
             (new(TriggerEvent.Elected) { Name = ["group-2"] }, "n3 12-12"),
             (new(TriggerEvent.Log) { Line = "hello" }, "n1 2-3"),
         ];
@@ -35,13 +34,13 @@ internal sealed class TriggerTests
             .Event(3, RunEventKind.Note, "bootstrap", "n3", new RolloutAttempted(null, null))
             .Event(4, RunEventKind.ForbiddenCall, "a stale epoch", "n1", new AdminReplied(AdminResult.Accepted))
             .Event(4, RunEventKind.ForbiddenCall, "a stale epoch", "n2", new AdminReplied(AdminResult.Refused))
-            .Start(5, "n2").Start(6, "n1").Start(8, "n1").Fault(6, 8, "pause", "n1").Fault(10, 11, "split-range", "n1")
+            .Start(5, "n2").Start(6, "n1").Start(8, "n1").Fault(6, 8, "pause", "n1")
             .Event(9, RunEventKind.NodeStart, "restart", "n1",
                 new NodeStarted(StartResult.Refused) { Output = ["early", "late"] })
             .Event(12, RunEventKind.Note, "", "n3", new GroupLeaderSeen(2))
             .Event(13, RunEventKind.Note, "", data: new GroupLeaderSeen(2))
             .Elect(14, "n1").Log("n1", "2026/01/01 00:00:00 ready", "2026/01/01 00:00:03 hello");
-        var evidence = new RunEvidence(sketch.Run, [], ClientRequest.Of, CancellationToken.None);
+        var evidence = new RunEvidence(sketch.Run, [], ClientRequest.Of);
 
         Assert.That(
             table.Select(row => string.Join(", ", row.Trigger.FindWindows(evidence).Select(Format))).ToList(),
@@ -66,7 +65,6 @@ internal sealed class TriggerTests
     [TestCase("nonce-reused", "n1", null, null, 1, DraftBounds.Narrow, ExpectedResult = ", , 2")]
     [TestCase("node-down: x", "n1", 51, 51, 1, DraftBounds.Narrow,
         ExpectedResult = "node-down: x after bootstrap 5 anywhere")]
-    [TestCase("not-linearizable", "n1", 1, 1, 1, DraftBounds.Time, ExpectedResult = "a step")]
     [TestCase("not-linearizable", "n1", 1, 1, 1, DraftBounds.Signature, ExpectedResult = ", c, with effects, ")]
     public string? A_draft_has_the_narrowest_bounds_that_fit(
         string signature, string node, int? from, int? until, int count, DraftBounds bounds)
@@ -78,7 +76,6 @@ internal sealed class TriggerTests
             From = from * RunSketch.At(1),
             Until = until * RunSketch.At(1),
             Violations = count,
-            Steps = signature == "not-linearizable" ? ["a step"] : null,
         };
         var cause = new Cause("", "", new Finding("", ""), count) { Parts = [part] };
         var seen = new CauseOccurrence(cause, sketch.Run.Timeline)
@@ -91,7 +88,7 @@ internal sealed class TriggerTests
             FindingsExplanation one =>
                 $"{Format(one.When)}, {one.Checker}, {(one.WithEffects ? "with effects, " : "")}{one.AtMost}",
             NodeDownExplanation down => $"{down.Signature[0]} after {Format(down.When)}",
-            var other => (other as WrongStepsExplanation)?.Steps[0],
+            _ => null,
         };
 
         static string Format(IssueTrigger? when) =>

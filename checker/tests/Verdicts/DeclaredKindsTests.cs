@@ -15,7 +15,6 @@ internal sealed class DeclaredKindsTests
         kind.Name,
         kind.Mechanism is { } mechanism && mechanism.Name != kind.Name ? $"=> {mechanism.Name}" : null,
         kind.Mechanism?.DependsOnPlace == true ? "(by place)" : null,
-        kind.CanBeQuarantined ? "(can be quarantined)" : null,
         kind.AffectsEveryCheck ? "(affects every check)" : null,
         kind.IsAboutSubject ? "(about its subject)" : null,
         kind.IsSidecarLag ? "(sidecar lag)" : null,

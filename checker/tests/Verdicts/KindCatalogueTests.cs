@@ -12,11 +12,11 @@ internal sealed class KindCatalogueTests
         Is.EquivalentTo(KindCatalogue.Tables));
 
     [Test]
-    public void An_undeclared_kind_cannot_be_quarantined()
+    public void An_undeclared_kind_has_no_mechanism()
     {
         var kind = KindCatalogue.Of("from-another-checker");
 
-        Assert.That((kind.Lack, kind.CanBeQuarantined), Is.EqualTo((Lack.Other, false)));
+        Assert.That((kind.Lack, kind.Mechanism is null), Is.EqualTo((Lack.Other, true)));
     }
 
     [TestCase("the stop of n2", ExpectedResult = "n2")]

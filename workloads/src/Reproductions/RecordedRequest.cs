@@ -26,8 +26,7 @@ internal sealed partial record RecordedRequest(long Wave, Operation Operation, O
     private static partial Regex SqsTimer { get; }
 
     /// <summary>Extracts the requests on a finding's key, excluding failed ones and grouping concurrent ones.</summary>
-    /// <param name="revealed">The finding whose last cited operation ends the list; by default the same.</param>
-    public static List<RecordedRequest> Extract(History history, Finding finding, Finding? revealed = null)
+    public static List<RecordedRequest> Extract(History history, Finding finding)
     {
         var (open, calls) = (new Dictionary<int, Operation>(), new List<(Operation Begin, Operation End)>());
         foreach (var operation in history)
@@ -38,7 +37,10 @@ internal sealed partial record RecordedRequest(long Wave, Operation Operation, O
                 calls.Add((begin, operation));
         }
 
-        var (blamed, last) = (FindLastEnd(finding), FindLastEnd(revealed ?? finding) ?? long.MaxValue);
+        var blamed = calls
+            .Where(call => finding.Operations.Contains(call.Begin.Index) || finding.Operations.Contains(call.End.Index))
+            .Max(call => (long?)call.End.Index);
+        var last = blamed ?? long.MaxValue;
         var (requests, wave, firstEnd) = (new List<RecordedRequest>(), 0L, -1L);
         foreach (var (begin, end) in calls.Where(call => call.Begin.Index < last).OrderBy(call => call.Begin.Index))
         {
@@ -51,10 +53,6 @@ internal sealed partial record RecordedRequest(long Wave, Operation Operation, O
         }
 
         return requests;
-
-        long? FindLastEnd(Finding cites) => calls
-            .Where(call => cites.Operations.Contains(call.Begin.Index) || cites.Operations.Contains(call.End.Index))
-            .Max(call => (long?)call.End.Index);
     }
 
     /// <summary>

@@ -1,6 +1,5 @@
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -8,14 +7,14 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
 /// <summary>
-/// Shrinks recorded requests to a small set that reproduces a wrong step on a fresh node without faults.
+/// Shrinks recorded requests to a small set that reproduces a wrong reply on a fresh node without faults.
 /// </summary>
 /// <remarks>
 /// A replay counts only if the model rejects it for the same reason as the run, and the result only if that needs the
 /// request which the run blamed. Otherwise the search could end at another bug of the same key.
 /// </remarks>
 /// <param name="model">The name of the model to check against.</param>
-/// <param name="sought">The violation that a run showed, from <see cref="Restate"/>.</param>
+/// <param name="sought">The violation that a run showed.</param>
 /// <param name="startNode">Replaces the node by an empty one, and returns how to connect to it.</param>
 internal sealed class RequestShrinker(
     string model, Finding sought, Func<CancellationToken, Task<Func<IClient>>> startNode, TimeProvider time)
@@ -29,19 +28,6 @@ internal sealed class RequestShrinker(
 
     /// <summary>Whether the bug showed only when the requests were sent many times.</summary>
     public bool IsRare => _tries > 1;
-
-    /// <summary>
-    /// Returns a finding as the model alone words it, since a replay has no stored rows to diagnose. Null if no reply
-    /// of the run reveals the wrong step.
-    /// </summary>
-    public static Finding? Restate(string model, History history, Finding finding, CancellationToken stop)
-    {
-        if (finding.Diagnosis is null)
-            return finding;
-        var run = new RunRecord { History = history, Timeline = [], OnlyKeys = new HashSet<string>([finding.Key!]) };
-        return new ModelChecker(model, model).Check(run, stop).Findings.FirstOrDefault(found =>
-            !found.IsDoubt && found.Operations.Any(at => at >= finding.Operations.Max()));
-    }
 
     /// <summary>
     /// Shrinks the requests and confirms the violation on a second fresh node. Returns null if it does not reproduce.

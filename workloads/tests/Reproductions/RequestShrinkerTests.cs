@@ -46,13 +46,6 @@ internal sealed class RequestShrinkerTests
         await ShrinkAsync(() => new Counters { Races = true }, Sought with { Subject = "DEL returns the wrong reply" }),
         Is.Null);
 
-    /// <summary>The run's last read completes as operation 17, and the read before it as 15.</summary>
-    [TestCase(17, true)]
-    [TestCase(15, false)]
-    public async Task A_reproduction_needs_the_request_that_the_run_blamed(long blamed, bool isFound) => Assert.That(
-        await ShrinkAsync(() => new Counters { KeepsDeleted = true }, Sought with { Operations = [blamed] }),
-        isFound ? Is.Not.Null : Is.Null);
-
     [Test]
     public void A_replay_waits_only_for_the_timers_that_had_ended_in_the_run()
     {
@@ -104,7 +97,7 @@ internal sealed class RequestShrinkerTests
     private static async Task<List<string>?> ShrinkAsync(Func<Counters> createNode, Finding? sought = null)
     {
         var history = Record(Run.Select(line => line.Split(" + ").Select(one => Invoke(one.Split(' '))).ToArray()));
-        var recorded = RecordedRequest.Extract(history, sought ??= Sought, revealed: Sought);
+        var recorded = RecordedRequest.Extract(history, sought ??= Sought);
         var shrinker = new RequestShrinker("redis", sought, _ => Start(createNode()), TimeProvider.System);
 
         // One task runs at a time, so every request of a wave has read its counter before the first one writes.

@@ -34,15 +34,8 @@ internal sealed class ModelChecker(string name, string model, string? consistenc
                 All = true,
                 ClocksUntil = TouchedClocks.Since(run.Timeline),
             });
-            var skipped = new HashSet<int>();
             foreach (var operation in run.History)
-            {
-                var isSkipped = run.OnlyKeys is { } keys && (operation.Type == OperationType.Invoke
-                    ? !keys.Contains(operation.Key ?? "") && skipped.Add(operation.Process)
-                    : skipped.Remove(operation.Process));
-                if (!isSkipped)
-                    check.Add(operation);
-            }
+                check.Add(operation);
 
             var report = check.Decide(SearchLimits.Default, cancellationToken);
             return report.Result with { Checker = name, Explanation = report.Explanation ?? report.Result.Explanation };

@@ -15,9 +15,7 @@ internal sealed class RedisCheck(CheckRequest request)
         foreach (var group in RedisGroups.Split([.. table.Select(call => RedisCall.Parse(call, ClocksUntil))]))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            HasIndependentKeys &= group.All(call => call.Call.Key == group.Key);
-            var scans = new ReverseScans(group.SelectMany(call => call.Commands));
-            var calls = group.Where(call => call.Matters).Select(call => call with { Scans = scans }).ToList();
+            var calls = group.Where(call => call.Matters).ToList();
             var isSequential = group.DistinctBy(call => call.Call.Process).Count() == 1
                 && calls.SkipLast(1).All(call => call.Call.IsOk);
             if (!CanCheck(group.Key, calls, isSequential) || !calls.Exists(call => call.Call.IsOk))

@@ -20,7 +20,6 @@ internal sealed class ServiceCheck(
     {
         var shared = new List<SharedCall<Rows>>();
         var isKeyed = table.All(call => call.Key is not null || call.Outcome == OperationType.Fail);
-        HasIndependentKeys = isKeyed;
         foreach (var group in table.GroupBy(call => isKeyed ? call.Key : null, StringComparer.Ordinal))
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -31,9 +31,6 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
 
     protected long? ClocksUntil => request.ClocksUntil;
 
-    /// <inheritdoc cref="CheckResult.HasIndependentKeys"/>
-    protected bool HasIndependentKeys { get; set; } = true;
-
     protected string Store => store;
 
     protected string Incompatible => $"{name}-incompatible";
@@ -134,14 +131,6 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
             looked)
         {
             Explanation = linearizability?.Explanation,
-            HasIndependentKeys = HasIndependentKeys,
-            Model = name,
-            Unexplained =
-            [
-                .. linearizability?.Findings.Where(IsProof) ?? [],
-                .. _differences.Where(finding => !finding.IsDeviation),
-                .. _uncovered.Where(finding => finding.Subject == DeviationSearch<T>.NonSnapshotRead),
-            ],
         };
         return new CheckReport(result, result.Explanation);
     }

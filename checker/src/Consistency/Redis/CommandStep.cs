@@ -19,17 +19,14 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     /// </summary>
     public const string Expired = "expired";
 
-    private const string Original = "original";
-
     /// <summary>
-    /// The most keys and outcomes of a command for which known deviations from Redis are tried, since their
-    /// combinations grow exponentially. Beyond these limits, a wrong reply is reported under a generic name.
+    /// The most keys of a command for which known deviations from Redis are tried, since their combinations grow
+    /// exponentially. Beyond it, a wrong reply is reported under a generic name.
     /// </summary>
-    private const int MaxKeys = 4, MaxOutcomes = 64;
+    private const int MaxKeys = 4;
 
     /// <summary>
-    /// Whether the command's keys are used concurrently. If so, an emptied collection that still exists is not
-    /// reported.
+    /// Whether the command's keys are used concurrently. If so, an emptied list that still exists is not reported.
     /// </summary>
     public bool IsShared { get; init; }
 
@@ -42,6 +39,12 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     private OperationValue Reply => call.Steps[position].Reply;
 
     private IEnumerable<RedisCommand> Earlier => call.Commands.Take(call.IsTransaction ? position : 0);
+
+    /// <summary>The earlier commands that may have left a working copy, which one of the wrong type does not.</summary>
+    private IEnumerable<RedisCommand> Loaded => call.Steps.Take(position)
+        .Where(step => step.Command.Keys.Length > 1
+            || RedisReply.ErrorOf(step.Reply)?.Contains("WRONGTYPE", StringComparison.Ordinal) != true)
+        .Select(step => step.Command);
 
     public IEnumerable<(Keyspace Contents, ImmutableArray<Deviation> Deviations)> Run(
         Keyspace contents, bool isAnswered, Func<Deviation, bool> admits) => FindOutcomes(contents)
@@ -73,7 +76,7 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     }
 
     private static Outcome MarkEmptied(Outcome outcome) =>
-        outcome.Emptied is { Entry.Type: RedisEntry.List or RedisEntry.Hash or RedisEntry.Set } emptied
+        outcome.Emptied is { Entry.Type: RedisEntry.List } emptied
             ? outcome with { Keyspace = outcome.Keyspace.With(emptied.Key, emptied.Entry) }
             : outcome;
 
@@ -103,7 +106,7 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         {
             var inner = run;
             run = call.Call.Function == RedisHistory.Script
-                ? view => RunOnViews(view, key, seen => new ScriptTypes(Command, Earlier).Run(seen, key, inner))
+                ? view => RunOnViews(view, key, seen => new ScriptTypes(Command, Loaded).Run(seen, key, inner))
                 : view => RunOnViews(view, key, inner);
         }
 
@@ -120,8 +123,6 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         yield return MarkEmptied(right);
         if (RedisDeviations.Find(call, Command, view, right) is { } deviant)
             yield return MarkEmptied(deviant);
-        foreach (var outcome in call.Scans?.FindOutcomes(Command, Reply, view, call.Time) ?? [])
-            yield return outcome;
         if (call.Call.Function != RedisHistory.Script)
             yield break;
         foreach (var outcome in new ScriptLeftovers(Command, Earlier, call).FindOutcomes(view))
@@ -141,14 +142,16 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         {
             var deleted = run(before.With(key, null)).Select(outcome =>
                 outcome with { Keyspace = outcome.Keyspace.With(key, outcome.Keyspace[key] ?? entry) });
+
+            // Any other marker keeps the miscount of a removal, whose deviation is already reported.
+            var isDeviation = !IsShared && entry.Type == RedisEntry.List;
             return deleted.Concat((mayLive ? run(before) : []).Select(outcome =>
-                IsShared ? outcome : outcome.Needing(RedisDeviations.EmptiedRemains(entry.Type))));
+                isDeviation ? outcome.Needing(RedisDeviations.EmptiedListRemains) : outcome));
         }
 
         if (isFirstUse && call.Call.Function == RedisHistory.Script && entry.Type == RedisEntry.SortedSet)
             before = before.SetAside(ScriptLeftovers.Stored, key, entry);
-        var maySurvive = isFirstUse && call.Call.Function == RedisHistory.Multi && entry.Type == RedisEntry.SortedSet;
-        var alive = mayLive ? run(maySurvive ? before.SetAside(Original, key, entry) : before) : [];
+        var alive = mayLive ? run(before) : [];
         return isFirstUse && call.Time.Latest >= entry.Expiry?.Earliest
             ? alive.Concat(run(before.With(key, null).SetAside(Expired, key, entry)))
             : alive;
@@ -170,15 +173,11 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
                 ends.AddRange(Restore(key, lost));
             else if (ScriptTypes.FindSurvivor(after, key) is { } survivor)
                 ends.AddRange(Restore(key, survivor));
-            else if (after[key] is null && after.GetAside(Original, key) is { } set && ends.Count < MaxOutcomes)
-                ends.AddRange(Restore(key, set).Concat(Restore(key, set with { Expiry = null })).Select(Survives));
         }
 
         return ends;
 
         List<Outcome> Restore(string key, RedisEntry entry) =>
             ends.ConvertAll(end => end with { Keyspace = end.Keyspace.With(key, entry) });
-
-        static Outcome Survives(Outcome end) => end.Needing(RedisDeviations.SortedSetSurvives);
     }
 }

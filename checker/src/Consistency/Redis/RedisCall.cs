@@ -12,9 +12,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// <param name="Time">What the server's clock may have shown while it ran.</param>
 internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, TimeRange Time)
 {
-    /// <summary>The model of elastickv's reverse-scan deviation for this call's key group.</summary>
-    public ReverseScans? Scans { get; init; }
-
     public bool IsMalformed => Steps.IsDefault;
 
     public bool IsTransaction => Call.Function is RedisHistory.Multi or RedisHistory.Script;

@@ -12,9 +12,6 @@ internal static class RedisDeviations
         "a script gets WRONGTYPE only once",
         "A script that has used a key as one type goes on doing so, although the key holds another.");
 
-    public static readonly Deviation SortedSetSurvives = new(
-        "a deletion in MULTI leaves a sorted set", "A sorted set that a transaction deleted is still there.");
-
     public static readonly Deviation OldDeadlineReturns = new(
         "a script gives a new key an expired deadline",
         "A key that a script creates over an expired one gets the old deadline, once the script looks it up.");
@@ -23,9 +20,8 @@ internal static class RedisDeviations
         "a script brings back the members of a sorted set",
         "A sorted set that a script creates has the members of the deleted or expired one before it.");
 
-    public static readonly Deviation LongerNameSkipped = new(
-        "ZREVRANGEBYSCORE skips a longer name",
-        "A member is left out whose name begins with that of another with the same score.");
+    public static readonly Deviation EmptiedListRemains =
+        new("an emptied list is not deleted", "A list still exists after its last element was removed.");
 
     private static readonly Deviation ElementLost = new(
         "RPOPLPUSH in a script loses the element", "RPOPLPUSH pops although its target is no list.");
@@ -42,9 +38,6 @@ internal static class RedisDeviations
 
     /// <summary>Checks whether a generated mismatch name collides with the name of a known deviation.</summary>
     public static bool IsReserved(string variant) => variant == OldValueHidden.Variant || variant == FieldWraps.Variant;
-
-    public static Deviation EmptiedRemains(string type) =>
-        new($"an emptied {type} is not deleted", $"A {type} still exists after its last element was removed.");
 
     /// <summary>Returns the command's outcome under a known elastickv deviation, or null if none applies.</summary>
     /// <param name="right">The outcome in real Redis.</param>

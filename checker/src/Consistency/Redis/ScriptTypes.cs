@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// and checks the type only when creating it, so a key can hold several types until the script ends. The model stores
 /// the extra values as temporary entries labelled by type.
 /// </summary>
-/// <param name="earlier">The script's preceding commands.</param>
+/// <param name="earlier">The script's preceding commands that may have created a working copy.</param>
 internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand> earlier)
 {
     private const string Replaced = "replaced";

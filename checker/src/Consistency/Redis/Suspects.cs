@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
@@ -17,7 +18,7 @@ internal sealed class Suspects
     {
         var suspect = command.Keys.Select(key => _byKey.GetValueOrDefault(key)).MaxBy(one => one?.Operation);
         if (suspect is not null && FindAspect(command) is { } aspect)
-            return ($"{suspect.Form} leaves the wrong {aspect}", suspect.Operation);
+            return ($"{suspect.Form} {Mismatch.WrongEffect} {aspect}", suspect.Operation);
         return (RedisDeviations.IsReserved(rule) ? $"{rule} in another case" : rule, null);
     }
 

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -51,7 +52,7 @@ internal sealed class ServiceComparison(string kind, string? group)
         var write = call.IsReadOnly ? _unconfirmed.FindLast(one => Overlap(one.Step.Scopes, call.Step.Scopes)) : null;
         if (write is not null)
         {
-            variant = $"{write.Exchange.Operation} leaves the wrong contents";
+            variant = $"{write.Exchange.Operation} {Mismatch.WrongEffect} contents";
             message += $" Preceding write: {write.Exchange}.";
         }
 

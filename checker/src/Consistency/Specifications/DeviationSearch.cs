@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budget)
     where T : IEquatable<T>
 {
-    public const string NonSnapshotRead = "a read of several moments";
+    private const string NonSnapshotRead = "a read of several moments";
 
     /// <summary>
     /// Reports the known deviations from the specification that make these calls linearizable. Returns null if the

@@ -44,9 +44,7 @@ internal sealed class RowClaims(AuditNotes notes)
             var prefix = RowSample.FindPrefix(key);
             if (!_unlisted.TryGetValue(prefix, out var seen) && _unlisted.Count < MostPrefixes)
                 _unlisted[prefix] = seen = (new RowSample(prefix, isVersion), source, row.Offset);
-            if (isVersion)
-                seen.Sample?.AddKey(key);
-            else if (seen.Sample is { } sample)
+            if (!isVersion && seen.Sample is { } sample)
                 AddSize(sample.Size, source, row, prefix);
             if (isLive)
                 seen.Sample?.AddValue(key, plain);
@@ -59,7 +57,7 @@ internal sealed class RowClaims(AuditNotes notes)
         foreach (var (prefix, (sample, source, offset)) in _unlisted)
         {
             var format = sample.Describe(_used);
-            notes.UnknownFormat(source.Image, source.File.Path, offset, format, sample.Names.Contains);
+            notes.UnknownFormat(source.Image, source.File.Path, offset, format);
         }
     }
 

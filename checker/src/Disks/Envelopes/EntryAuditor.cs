@@ -22,9 +22,6 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     /// <summary>The name of the counter of undecoded log entries that may write rows.</summary>
     public const string Undecoded = "undecoded-entries";
 
-    /// <summary>The client keys whose values occur in Raft log entries of an unknown format.</summary>
-    private readonly HashSet<string> _hidden = new(StringComparer.Ordinal);
-
     /// <summary>Checks every entry in an image's Raft log and returns the fully read log.</summary>
     public WalLog Check(DiskImage image)
     {
@@ -39,7 +36,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         if (OpenedEntries.UnknownFraming(entry, keys) is { } format)
         {
-            notes.UnknownFormat(image, entry.File, entry.Offset, format, AuditNotes.EveryKey);
+            notes.UnknownFormat(image, entry.File, entry.Offset, format);
             return;
         }
 
@@ -159,11 +156,8 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             notes.NotApplicable("new-fields", $"{field.What} is unknown, and was skipped; to list it: {field.Line}");
         if (decoded.Unlisted is not null || decoded.Claim?.Writes is [_, ..])
             notes.Count(Undecoded);
-        if (decoded.Unlisted is not { } format)
-            return;
-        _hidden.UnionWith(origins.In(plain).Select(value => value.Key));
-        var hides = EntryFormat.HasRequests(plain) ? AuditNotes.EveryKey : (Predicate<string>)_hidden.Contains;
-        notes.UnknownFormat(image, entry.File, entry.Offset, format, hides);
+        if (decoded.Unlisted is { } format)
+            notes.UnknownFormat(image, entry.File, entry.Offset, format);
     }
 
     private bool OpensAsRaft(Envelope envelope) =>

@@ -193,7 +193,6 @@ internal sealed class SidecarChecker : IChecker
             {
                 IsDoubt = true,
                 Addition = Versions.Suggest(Versions.Sidecar, version),
-                HidesKey = AuditNotes.EveryKey,
             }
             : About(found.Image, found.File, KeyStateKinds.SidecarIllegal, $"the sidecar of {found.Image.Node} cannot be read: {found.Error}") with { Offset = SidecarPlace.OfDamage(found.File) });
     }

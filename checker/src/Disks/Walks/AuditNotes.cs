@@ -80,14 +80,10 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
                 { Node = image.Node, Capture = image.Label, File = file });
     }
 
-    public static bool EveryKey(string _) => true;
-
     /// <summary>
     /// Records an inconclusive finding, once per node, for a format that is not in the format inventory.
     /// </summary>
-    public void UnknownFormat(
-        DiskImage image, string file, long offset, Unlisted format,
-        Predicate<string>? hides = null, string? kind = null)
+    public void UnknownFormat(DiskImage image, string file, long offset, Unlisted format, string? kind = null)
     {
         Count("unknown-formats");
         if (!_unknownFormats.Add((image.Node, format.What)))
@@ -103,7 +99,6 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
             File = file,
             Offset = offset,
             Addition = format.Line,
-            HidesKey = hides,
         });
     }
 

@@ -11,8 +11,6 @@ internal sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanat
 {
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
 
-    internal override ExplanationStage Stage => ExplanationStage.Excuse;
-
     internal override void Apply(ExplanationContext context)
     {
         var evidence = context.Evidence;

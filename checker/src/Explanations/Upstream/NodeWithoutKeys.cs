@@ -23,7 +23,7 @@ internal sealed partial class NodeWithoutKeys(
     /// The time the node first became leader without its keys, after which its entries and snapshots reach other nodes.
     /// Null if never.
     /// </summary>
-    private readonly long? _firstLedAt = LoggedLeadership.Of(evidence).FindFirstLead(node, window.Begin, window.Until);
+    private readonly long? _firstLedAt = FindFirstLead(evidence, node, window);
 
     /// <summary>
     /// When the node's last fault began, before the known bug was triggered. The node applies all later writes without
@@ -122,6 +122,17 @@ internal sealed partial class NodeWithoutKeys(
         bool HasItsRows() =>
             isOwn || evidence.Snapshots.Exists(snapshot => snapshot.End >= _firstLedAt && snapshot.Covers(finding.Node, time));
     }
+
+    /// <summary>
+    /// Also reads the node's log, since polling misses a leader that is paused whenever it is asked.
+    /// </summary>
+    private static long? FindFirstLead(RunEvidence evidence, string node, TriggerWindow window) => evidence.Logs
+        .ReadLines(node)
+        .Where(line => line.Time is { } time && window.Covers(time))
+        .Where(line => line.Text.Contains("became leader at term", StringComparison.Ordinal))
+        .Select(line => line.Time - Parameters.ToNanoseconds(1))
+        .Append(evidence.Leadership.FindFirstLead(node, window.Begin, window.Until))
+        .Min();
 
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");
 

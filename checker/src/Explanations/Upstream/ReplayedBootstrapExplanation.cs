@@ -24,8 +24,6 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
     /// </summary>
     public ImmutableArray<string> Refusal { get; init; } = [];
 
-    internal override ExplanationStage Stage => ExplanationStage.Excuse;
-
     internal override void CheckParameters() => Parameters.CheckTexts(Refusal, "refusal");
 
     internal override void Apply(ExplanationContext context)

@@ -1,5 +1,3 @@
-using System.Buffers.Text;
-using System.Text;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
@@ -9,16 +7,11 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <summary>Samples the rows under an unknown key prefix, to suggest an inventory entry for them.</summary>
 internal sealed partial class RowSample(string prefix, bool hasVersions)
 {
-    private const int MostNames = 200_000;
-
     private readonly List<RowLayout> _candidates = Inventory.Shipped.Layouts.FindAll(
         layout => layout.HasVersions && layout.Type != RowLayout.PlainStream);
 
     /// <summary>The size of the sampled rows. Used only for metadata rows, which have no MVCC versions.</summary>
     public MetadataSize Size { get; } = new();
-
-    /// <summary>The parts of the sampled row keys that may be key names chosen by clients.</summary>
-    public HashSet<string> Names { get; } = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Returns a row key's prefix from the format inventory, or guesses it. A guess usually ends at the second
@@ -59,20 +52,6 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
             (_, var (owner, _)) => owner.Length > 0,
         };
 
-    public void AddKey(string key)
-    {
-        if (Names.Count > MostNames)
-            return;
-        var (owner, part) = RowKey.Parse(key).Split();
-        Names.Add(owner);
-        foreach (var word in Words().Matches($"{owner} {part}").Select(match => match.Value))
-        {
-            Names.Add(word);
-            if (Base64Url.IsValid(word))
-                Names.Add(Encoding.Latin1.GetString(Base64Url.DecodeFromChars(word)));
-        }
-    }
-
     public void AddValue(string key, ReadOnlySpan<byte> value)
     {
         for (var at = _candidates.Count - 1; at >= 0; at--)
@@ -110,7 +89,4 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
 
     [GeneratedRegex(@"\G(^!)?[A-Za-z0-9_-]+\|?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Segments();
-
-    [GeneratedRegex("[A-Za-z0-9_-]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex Words();
 }

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
 /// Recognizes errors in which a node failed to decrypt its own data. Only disk damage justifies them, so no list of
-/// allowed errors or quarantine may hide them.
+/// allowed errors may hide them.
 /// </summary>
 internal static partial class DecryptionFailures
 {

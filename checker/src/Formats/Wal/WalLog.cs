@@ -10,7 +10,6 @@ internal sealed class WalLog
     private readonly List<WalSegment> _segments;
     private ulong _firstSnapshot;
     private ulong _newestSnapshot;
-    private bool _hasState;
 
     public WalLog(DiskImage image)
     {
@@ -48,9 +47,6 @@ internal sealed class WalLog
 
     /// <summary>The highest commit index in the part that <see cref="Entries"/> has read.</summary>
     internal ulong Committed { get; private set; }
-
-    /// <summary>Whether the WAL read so far shows a local snapshot above the commit index recorded before it.</summary>
-    internal bool HasSnapshotAboveCommit { get; private set; }
 
     /// <summary>A callback for each hard state that <see cref="Entries"/> encounters.</summary>
     internal Action<WalState>? OnState { get; init; }
@@ -144,7 +140,6 @@ internal sealed class WalLog
     private void TakeState(WalState state)
     {
         Committed = Math.Max(Committed, state.Commit);
-        _hasState = true;
         OnState?.Invoke(state);
     }
 
@@ -162,7 +157,6 @@ internal sealed class WalLog
         var isInReleasedPart = Terms.Runs is [var start, var held, ..]
             && start.Last == _firstSnapshot && index > start.Last && index < held.First && term <= held.Term;
         var isOwn = Terms.At(index) == term || (!isFirst && index < Terms.Runs[0].First) || isInReleasedPart;
-        HasSnapshotAboveCommit |= isOwn && _hasState && index > Committed;
         if (isOwn)
             return;
         Terms.Replace(index, term);

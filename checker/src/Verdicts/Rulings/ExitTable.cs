@@ -5,7 +5,7 @@ internal static class ExitTable
 {
     /// <param name="isListed">Whether an accepted open bug covers the finding.</param>
     /// <param name="isExcused">
-    /// Whether an approval, a fix, a safer or new behaviour, or <c>--accept-rare</c> speaks for this very finding.
+    /// Whether an approval, a fix, or a safer or new behaviour speaks for this very finding.
     /// </param>
     public static Verdict Decide(
         Ruling ruling, Severity severity, ComparedWith comparedWith, bool isListed = false, bool isExcused = false) =>

@@ -2,7 +2,8 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
@@ -100,8 +101,15 @@ internal sealed class ScanReportTests
     {
         string[] markers = ["CNRYq7Lw0sXbT4mZ9cKdV2hJ", "CNRYa81GfPzR5nWy3uEoB6tS", "CNRYm4Hx9DvQ1kCj7YrN0pLe"];
         var bytes = Encoding.ASCII.GetBytes(isStored ? string.Join(' ', markers) : "");
-        var run = new LoggedRun().Calls($"write k [members {markers[0]}]").Calls($"write k [fields {markers[1]}]")
-            .Fails($"write k [names {markers[2]}]", "no answer: timeout").ToRecord();
+        var sketch = new RunSketch();
+        sketch.Call(0, "n2", "write", "k", value: $"""["members","{markers[0]}"]""");
+        sketch.Call(0.002, "n2", "write", "k", value: $"""["fields","{markers[1]}"]""");
+        var last = sketch.Call(0.004, "n2", "write", "k", "no answer: timeout", $"""["names","{markers[2]}"]""");
+        var run = sketch.Run with
+        {
+            History = new([.. sketch.Run.History.Select(one =>
+                one.Index == last ? one with { Type = OperationType.Info } : one)]),
+        };
 
         var result = new ReadableKeysChecker().Check(
             run with

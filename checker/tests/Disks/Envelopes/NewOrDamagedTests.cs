@@ -45,12 +45,11 @@ internal sealed class NewOrDamagedTests
         Assert.That(CheckRow(Sketch.Compressed("b", 5, [1, 0, 9])).Looked["compressed-rows"], Is.EqualTo(1));
 
     [Test]
-    public void A_new_request_hides_every_key_and_a_new_opcode_only_those_of_its_values([Values] bool isRequest)
+    public void A_new_request_or_opcode_is_counted_as_undecoded([Values] bool isRequest)
     {
         var result = Check(Sketch.Node("n1", Sketch.Entry(201, isRequest ? [0, 0x10, 4] : [0x0e, .. Value])));
 
-        var hides = result.Findings.Single().HidesKey!;
-        Assert.That((hides("k"), hides("other")), Is.EqualTo((true, isRequest)));
+        Assert.That(result.Findings.Single().IsDoubt, Is.True);
         Assert.That(result.Looked[EntryAuditor.Undecoded], Is.EqualTo(1));
     }
 

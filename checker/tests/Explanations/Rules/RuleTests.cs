@@ -1,8 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Explanations.Steps;
-using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -12,10 +10,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Rules;
 internal sealed class RuleTests
 {
     private static readonly Dictionary<string, Rule> Table =
-        LogRules.All.Concat(TimelineRules.All).ToDictionary(rule => rule.Name, StringComparer.Ordinal);
+        TimelineRules.All.ToDictionary(rule => rule.Name, StringComparer.Ordinal);
 
-    private static IEnumerable<TestCaseData> Names => Table.Values.Select(rule =>
-        rule.IsSlow ? new TestCaseData(rule.Name).SetCategory("Slow") : new TestCaseData(rule.Name));
+    private static IEnumerable<string> Names => Table.Keys;
 
     [Test]
     public void Every_kind_and_reason_has_a_row()
@@ -24,8 +21,6 @@ internal sealed class RuleTests
         [
             .. typeof(IssueExplanation).GetCustomAttributes<JsonDerivedTypeAttribute>()
             .Select(kind => kind.DerivedType),
-            .. Enum.GetValues<RaceReason>().Cast<object>(),
-            .. Enum.GetValues<DropReason>().Cast<object>(),
             .. Enum.GetValues<StopProof>().Cast<object>(),
         ];
 
@@ -38,7 +33,7 @@ internal sealed class RuleTests
     {
         var (rule, run) = (Table[name], Table[name].Create(true));
         var unrelated = Table.Values.Select(other => other.Entry).Distinct()
-            .Where(entry => !ReasonOf(entry).Equals(ReasonOf(rule.Entry)) && !ReasonOf(entry).Equals(rule.AlsoFits))
+            .Where(entry => !ReasonOf(entry).Equals(ReasonOf(rule.Entry)))
             .Where(entry => entry is not NodeDownExplanation || rule.Entry is not NodeDownExplanation);
 
         Assert.Multiple(() =>
@@ -49,10 +44,7 @@ internal sealed class RuleTests
             Assert.That(IsValid(rule.Check(rule.Create(false), [rule.Entry])), Is.False, "without its proof");
             Assert.That(
                 IsValid(rule.Check(run, [rule.Entry], failsAgain: true)), Is.False, "if the second check fails");
-            Assert.That(
-                RunEdits.Invent(run).Take(rule.IsSlow ? 3 : int.MaxValue)
-                    .Where(edit => IsValid(rule.Check(edit.Run, [rule.Entry]))).Select(edit => edit.Name),
-                Is.Empty);
+            Assert.That(IsValid(rule.Check(RunEdits.Invent(run), [rule.Entry])), Is.False, "with an invented value");
         });
 
         static bool IsValid(RunVerdict verdict) => Rule.Decide(verdict) == Verdict.Valid;
@@ -66,18 +58,14 @@ internal sealed class RuleTests
         var (listed, unproven) = (rule.Check(run, [rule.Entry]), rule.Check(rule.Create(false), [rule.Entry]));
         string[] lines =
         [
-            .. rule.Check(run, []).Causes.Where(cause => cause is { Known: null, First.Diagnosis: not null })
-                .Select(cause => $"unlisted: {cause.First.Diagnosis}"),
             .. listed.Causes.Select(cause => $"{cause.Known}: {cause.Signature} on {string.Join(' ', cause.Nodes)}, "
-                + $"{cause.Findings} findings, then [{string.Join(' ', cause.Consequences)}]. {cause.Explained}"
-                + (cause.First.Step is null && cause.First.Kind != "object-lost" ? "" : $" {cause.First.Message}")),
-            .. listed.Shares.Select(
-                one => $"{one.Access}: {one.Decided} decided, {one.Loose} loosely, {one.Excused} excused"),
+                + $"{cause.Findings} findings, then [{string.Join(' ', cause.Consequences)}]. {cause.Explained}"),
+            .. listed.Shares.Select(one => $"{one.Access}: {one.Decided} decided, {one.Excused} excused"),
             .. listed.NotTested.Concat(unproven.NotTested).Where(gap => gap.Name != "elections")
                 .Select(gap => $"not tested: {gap.Name}: {gap.Why}"),
             .. new[] { listed, unproven }.Select(verdict => verdict.Issues[0]).Select(issue =>
                 $"{issue.Triggers} triggers, signs: {issue.HasSigns}. {issue.Declined.FirstOrDefault()}".TrimEnd()),
-            .. (rule.IsSlow ? [] : RunEdits.OfEvidence(rule)).GroupBy(
+            .. RunEdits.OfEvidence(run).GroupBy(
                 edit => Summarize(rule.Check(edit.Run, [rule.Entry])),
                 (outcome, edits) => $"{string.Join(' ', edits.Select(edit => edit.Name))} => {outcome}",
                 StringComparer.Ordinal),
@@ -87,17 +75,9 @@ internal sealed class RuleTests
     }
 
     private static string Summarize(RunVerdict verdict) => $"{Rule.Decide(verdict)}" + string.Concat(verdict.Causes
-        .Where(cause => cause.Known is null).Select(cause => $"; {cause.First.Diagnosis ?? cause.Mechanism}")
+        .Where(cause => cause.Known is null).Select(cause => $"; {cause.Mechanism}")
         .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
 
-    private static object ReasonOf(IssueExplanation entry) => entry switch
-    {
-        MissedWritesExplanation missed => missed.Because,
-        LostUpdatesExplanation => RaceReason.LateCommit,
-        UncheckedReadsExplanation => RaceReason.ScriptRead,
-        DroppedWritesExplanation dropped => dropped.Because[0],
-        NodeDownExplanation down => down.Proof,
-        WrongStepsExplanation steps => (steps.Requests ?? steps.Steps)[0],
-        _ => entry.GetType(),
-    };
+    private static object ReasonOf(IssueExplanation entry) =>
+        entry is NodeDownExplanation down ? down.Proof : entry.GetType();
 }

@@ -204,17 +204,6 @@ internal sealed class RequestAccountTests
         return Judge(run with { LawfulErrors = [row] }).Verdict;
     }
 
-    [TestCase(15, "known")]
-    [TestCase(45, "new")]
-    public void An_entry_can_require_that_a_fault_reached_the_request(int time, string label)
-    {
-        var sketch = CreateTimeline();
-        sketch.Call(time, "n3", "read", "k", "ValidationException: invalid request");
-
-        Assert.That(
-            sketch.Explain(new FailuresExplanation("invalid") { Disturbed = true }).Labels(), Is.EqualTo(label));
-    }
-
     [Test]
     public void A_known_issue_gives_its_reason_to_failures_that_are_no_violation()
     {

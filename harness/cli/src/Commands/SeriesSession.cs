@@ -9,9 +9,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Judging;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
-using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -32,7 +30,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             {
                 _ when options.Bisects(parsed) => await BisectAsync(series),
                 { Against: { } against } => ExitCode.Of(await CompareAsync(series, against)),
-                { Runs: [var only] } => await RunOnceAsync(only, options.AcceptsRare(parsed)),
+                { Runs: [var only] } => only.KnownIssues.Policy.Decide((await LaunchAsync(only)).Verdict).ExitCode,
                 _ => ExitCode.Of(await RepeatAsync(series)),
             };
         }
@@ -59,25 +57,6 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         {
             return null;
         }
-    }
-
-    private async Task<int> RunOnceAsync(RolloutRequest request, bool acceptsRare)
-    {
-        var (run, policy) = (await LaunchAsync(request), request.KnownIssues.Policy);
-        if (request.Keep || request.KnownIssues.Bugs.IsEmpty || signals.Stop.IsCancellationRequested
-            || RareViolation.Find(run.Verdict) is null)
-            return policy.Decide(run.Verdict).ExitCode;
-
-        signals.OnSignal = _ => _output.WriteLine(SeriesText.Stopping);
-        _output.WriteLine();
-        var rare = new RareFindings(faults, _output) { Accepts = acceptsRare };
-        await using (Heartbeat.Start("repeating the plan", Console.Error, seconds: 30))
-            run = await rare.RepeatAsync(request, run, signals.Stop);
-        var overview = new RunOverview(run.Verdict, policy.Decide(run.Verdict));
-        await JobSummary.AppendAsync($"\n## After the repeats: {overview.Heading}\n", _output);
-        Print(run.Verdict.SeenOnce is { } seen ? RareViolation.Advise(seen, run.Folder.Root) : []);
-        Print([$"{overview.Conclusion} (seed {request.Plan.Seed})"]);
-        return overview.Outcome.ExitCode;
     }
 
     private async Task<int> BisectAsync(SeriesRequest series)

@@ -26,6 +26,7 @@ internal sealed class RemovedNamesTests : IDisposable
     [TestCase("'explains': [{ 'kind': 'failures', 'error': 'busy', 'through': 'follower' }]")]
     [TestCase("'explains': [{ 'kind': 'findings', 'fact': 'idle-since-snapshot' }]")]
     [TestCase("'explains': [{ 'kind': 'findings', 'when': { 'event': 'start', 'during': { 'event': 'lag' } } }]")]
+    [TestCase("'explains': [{ 'kind': 'findings', 'when': { 'event': 'log', 'line': '(?<key>.+) is locked' } }]")]
     public void An_entry_that_rests_on_a_removed_name_loads_and_excuses_nothing(string fields)
     {
         var issue = ReadEntry(fields);

@@ -45,24 +45,6 @@ internal sealed class CorruptedRunTests : IDisposable
     }
 
     [Test]
-    public async Task Two_bugs_get_two_drafts_that_accept_only_their_own_steps()
-    {
-        await UnpackAsync("dense-groups");
-        await JudgeAsync("--drop-known", "U-94,U-100");
-
-        var drafted = await CommandLineRun.OfAsync("known-issue", _run);
-
-        Assert.That(drafted.Code, Is.Zero, drafted.Error);
-        Assert.That(
-            JsonNode.Parse(drafted.Output)!.AsArray()
-                .Select(entry => (string?)entry!["explains"]![0]!["steps"]!.AsArray().Single()),
-            Is.EquivalentTo([
-                "a transaction committed although a key that it found absent had been created",
-                "a transaction committed although another was about to change a row that it read",
-            ]));
-    }
-
-    [Test]
     public async Task A_cause_with_only_a_general_message_gets_no_draft()
     {
         await UnpackAsync("skipped-then-twice");

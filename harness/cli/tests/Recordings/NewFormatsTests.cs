@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 
 namespace Elastickv.Jepsen.Cli.Tests.Recordings;
@@ -62,18 +61,6 @@ internal sealed class NewFormatsTests
             $"{Run}/captures/final/n1/encryption/.encryption-probe-1234.tmp.final", "encryption-probe\n");
 
         Assert.That((await JudgeAsync()).Code, Is.Zero);
-    }
-
-    [Test]
-    public async Task A_known_bug_on_rows_that_cannot_be_read_is_not_called_new()
-    {
-        await UnpackAsync("expired-key");
-        var older = new Inventory([.. Inventory.Shipped.Lines.Where(line => line.Names[0] != "!lst|meta|d|")], "");
-
-        var judged = await older.Apply(() => JudgeAsync());
-
-        Assert.That(judged.Code, Is.EqualTo(2), judged.Output);
-        Assert.That(await File.ReadAllTextAsync($"{Run}/verdict.json"), Does.Contain("this may be a known bug"));
     }
 
     [Test]

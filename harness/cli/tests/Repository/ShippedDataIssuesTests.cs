@@ -30,7 +30,7 @@ internal sealed class ShippedDataIssuesTests
             "canary-scan", Verdict.Invalid, [leak], ImmutableSortedDictionary<string, long>.Empty);
 
         return new SecondCheck(new RunRecord { History = new History([]) }, (_, _) => scan)
-            .Apply(new RunVerdict([scan]), [new(issue.Id, issue.Id, issue.Explanations)], CancellationToken.None)
+            .Apply(new RunVerdict([scan]), [new(issue.Id, issue.Id, issue.Explanations)])
             .Causes.Single().Known;
     }
 

@@ -66,7 +66,7 @@ internal sealed class ShippedStopsTests
             .Select(issue => new ExplainedIssue(issue.Id, issue.Id, issue.CompleteExplanations()));
 
         return new SecondCheck(run, (_, _) => result)
-            .Apply(new RunVerdict([result]), [.. issues], CancellationToken.None)
+            .Apply(new RunVerdict([result]), [.. issues])
             .Causes.Single().Known;
     }
 }

@@ -13,6 +13,9 @@ internal static class RemovedNames
 
     private const string ProjectKey = "accept-rare";
 
+    /// <summary>The group by which the line of a trigger limited a rule to one key.</summary>
+    private const string KeyGroup = "<key>";
+
     private static readonly string[] Workarounds = ["raise-sidecar-index", "forward-canaries", "transfer-when-stalled"];
 
     private static readonly string[] AvoidanceFields = ["forwarding", "forwarded-commands"];
@@ -94,6 +97,8 @@ internal static class RemovedNames
         foreach (var fields in ListObjects(rule).ToList())
         {
             found.AddRange(Values.SelectMany(field => field.Value.Where(value => value == $"{fields[field.Key]}")));
+            if ($"{fields["line"]}".Contains(KeyGroup, StringComparison.Ordinal))
+                found.Add(KeyGroup);
             foreach (var name in Parameters)
             {
                 if (fields.Remove(name, out var value) && $"{value}" is not ("" or "any" or "false"))

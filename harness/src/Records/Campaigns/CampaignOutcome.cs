@@ -59,9 +59,9 @@ internal sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, Run
     internal IEnumerable<Untested> NotTested => Judgement?.NotTested ?? [];
 
     /// <summary>
-    /// Whether a retry could give a conclusive verdict. It cannot if the obstacle is a missing feature, a quarantined
-    /// check, a node stop of unproven cause, or the bug that the run targets. If another known bug prevented checks, a
-    /// retry is worthwhile only while the campaign still needs those checks.
+    /// Whether a retry could give a conclusive verdict. It cannot if the obstacle is a missing feature, a node stop
+    /// of unproven cause, or the bug that the run targets. If another known bug prevented checks, a retry is worthwhile
+    /// only while the campaign still needs those checks.
     /// </summary>
     internal bool IsWorthRepeating
     {

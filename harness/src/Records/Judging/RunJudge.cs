@@ -86,7 +86,7 @@ internal static class RunJudge
             RequestOf = DescribeRequests(workload),
             Workloads = parts.Count > 0 ? [.. parts] : [new(run.Plan.Settings.Workload, run.History)],
         };
-        verdict = again.Apply(verdict, KnownCauses.Explain(run.KnownIssues, run.Plan, run.Timeline), cancellationToken);
+        verdict = again.Apply(verdict, KnownCauses.Explain(run.KnownIssues, run.Plan, run.Timeline));
         var causes = LeakChecker.AddStacks(record, GoReports.AddStacks(record, verdict.Causes));
         causes = PointCauses.AddPoints(run.Timeline, causes);
         verdict = verdict with

@@ -70,7 +70,6 @@ internal static class KnownCauses
                Try = issue.Try,
                IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id && !avoided.Partial),
                IsProvoked = issue.IsProvokedBy(plan.Scenario?.Name),
-               Quarantines = issue.Quarantine?.AppliesTo(plan, timeline) == true ? issue.Quarantine.Checkers : [],
            },
     ];
 

@@ -29,10 +29,6 @@ internal sealed record KnownIssue(string Id, string Link)
     [JsonPropertyName("explains")]
     public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];
 
-    /// <summary>An area that the bug breaks entirely. Unexplained violations there count as not tested.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Quarantine? Quarantine { get; init; }
-
     /// <summary>
     /// How many times the trigger must occur without the bug before it is reported as possibly fixed. A race needs more
     /// than one.
@@ -140,7 +136,7 @@ internal sealed record KnownIssue(string Id, string Link)
     /// <summary>
     /// Whether the entry matches causes by signature and message alone, because it has no more precise rules.
     /// </summary>
-    internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null && Lacks.IsEmpty && !AcceptsNothing;
+    internal bool MatchesBySymptom => Explanations.IsEmpty && Lacks.IsEmpty && !AcceptsNothing;
 
     /// <summary>
     /// Whether the entry has no matching criteria, and only has a fix, exclusions, guarantees or a reproduction.

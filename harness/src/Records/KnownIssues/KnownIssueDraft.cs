@@ -69,7 +69,7 @@ internal static class KnownIssueDraft
             && (mechanism.Scope is MechanismScope.Key or MechanismScope.Replicas
                 || mechanism == RankedMechanisms.LogNotApplied || mechanism == RankedMechanisms.RowNotLogged));
         return isSymptom && !draft.Explanations.Any(explanation => explanation
-            is WrongStepsExplanation or NodeDownExplanation or FindingsExplanation { When: not null }
+            is NodeDownExplanation or FindingsExplanation { When: not null }
             or FindingsExplanation { Message: not null });
     }
 

@@ -121,7 +121,6 @@ internal static class KnownIssueValidator
             issue.Try?.Validate(namesOf);
             if (issue.Lacks.Any(string.IsNullOrWhiteSpace))
                 throw new FormatException("\"lacks\" has an empty name: complete or remove it");
-            issue.Quarantine?.Validate();
         }
         catch (FormatException exception)
         {

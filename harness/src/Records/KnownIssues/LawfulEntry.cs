@@ -37,7 +37,7 @@ internal static class LawfulEntry
         : [];
 
     public static bool Is(KnownIssue issue) =>
-        issue is { Explanations.IsEmpty: false, Avoid: null, Quarantine: null, Lacks.IsEmpty: true }
+        issue is { Explanations.IsEmpty: false, Avoid: null, Lacks.IsEmpty: true }
         && issue.Breaks.IsEmpty
         && issue.Explanations.All(explanation => explanation is LawfulErrorExplanation);
 

@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -73,12 +72,7 @@ internal sealed record CauseIdentity(string Mechanism, string? Signature)
             ? what
             : null;
 
-    /// <summary>Whether a step stands for another, as it does if many kinds of request had the same effect.</summary>
-    private static bool Includes(string? step, string? other) =>
-        other is not null && step == WrongStepsExplanation.Generalize(other);
-
     private bool LooksLike(CauseIdentity other) => Signature is null || other.Signature is null
         ? Mechanism == other.Mechanism
-        : Appearance == other.Appearance
-            || (Signature == other.Signature && (Includes(Step, other.Step) || Includes(other.Step, Step)));
+        : Appearance == other.Appearance;
 }

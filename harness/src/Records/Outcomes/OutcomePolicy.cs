@@ -75,17 +75,13 @@ internal sealed record OutcomePolicy
             ComparisonResult.Undecided => OutcomeReason.ComparisonUndecided,
             ComparisonResult.NoWorse or ComparisonResult.NoWorseButUntested => null,
             _ when verdict.Verdict != Verdict.Invalid => null,
-            _ when verdict.Causes.IsEmpty || found.NewCauses.Any(cause => Fails(verdict, cause, found)) =>
-                OutcomeReason.NewCause,
-            _ => found.KnownCauses.Any(cause => Fails(verdict, cause, found)) ? OutcomeReason.KnownNotAccepted : null,
+            _ when AcceptsKnown && verdict.PassedAsRare && found.NewCauses.Length == 1 => null,
+            _ when verdict.Causes.IsEmpty || found.NewCauses.Any(Fails) => OutcomeReason.NewCause,
+            _ => found.KnownCauses.Any(Fails) ? OutcomeReason.KnownNotAccepted : null,
         };
 
-    private bool Fails(RunVerdict verdict, Cause cause, RunOutcome found) => ExitTable.Decide(
-        verdict.SeenOnce is null ? Ruling.Alike : Ruling.Once,
-        CauseGravity.Of(cause),
-        ComparedWith.None,
-        isListed: AcceptsKnown && CauseIdentity.IsCovered(cause),
-        isExcused: AcceptsKnown && verdict.SeenOnce is { Accepted: true } && found.NewCauses.Length == 1)
+    private bool Fails(Cause cause) => ExitTable.Decide(
+        Ruling.Alike, CauseGravity.Of(cause), ComparedWith.None, AcceptsKnown && CauseIdentity.IsCovered(cause))
         == Verdict.Invalid;
 
     private OutcomeReason CheckCoverage(
@@ -110,8 +106,8 @@ internal sealed record OutcomePolicy
     }
 
     /// <summary>
-    /// Checks whether checks blocked by a known bug may be reported as not tested. A quarantined check has unexplained
-    /// violations, so another run must decide it.
+    /// Checks whether checks blocked by a known bug may be reported as not tested. A check that an earlier release
+    /// quarantined has unexplained violations, so another run must decide it.
     /// </summary>
     private bool MayStayUntested(RunOutcome found) => Elsewhere.AllowsGaps && found.NewCauses.IsEmpty
         && !found.Undecided.Any(check =>

@@ -29,7 +29,7 @@ internal enum OutcomeReason
     /// <summary>Unknown: a starting node neither served nor exited. A successful retry does not clear this.</summary>
     HungStart,
 
-    /// <summary>Unknown: a known issue, a quarantine or a bug that the base shares prevented a check.</summary>
+    /// <summary>Unknown: a known issue or a bug that the base shares prevented a check.</summary>
     PreventedByKnownIssue,
 
     /// <summary>Unknown: avoiding known issues removed faults that the scenario is about.</summary>
@@ -41,6 +41,6 @@ internal enum OutcomeReason
     /// <summary>Unknown: the suite could not carry out the run.</summary>
     NotCarriedOut,
 
-    /// <summary>Valid: the only new violation did not recur, and <c>--accept-rare</c> makes it a warning.</summary>
+    /// <summary>Valid: an earlier release let the only new violation pass, because it did not recur.</summary>
     SeenOnce,
 }

@@ -38,13 +38,13 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
         OutcomeReason.NoViolation => "No violation found",
         OutcomeReason.OnlyKnownIssues => "Only known issues",
         OutcomeReason.KnownNotAccepted => "Only known issues, not accepted",
-        OutcomeReason.SeenOnce => $"Warning: a new violation, {SeenOnce.Label}",
+        OutcomeReason.SeenOnce => "Warning: a new violation, seen once in three runs",
         OutcomeReason.WorseThanBase => "Worse than the base build",
         OutcomeReason.SameAsBase => "No worse than the base build",
         _ when outcome.Verdict == Verdict.Unknown => "Unknown",
         _ when outcome.Verdict == Verdict.Valid => "No new cause",
         _ when outcome.NewCauses.IsEmpty => "Violations found",
-        _ => DescribeNewCauses() + (verdict.SeenOnce is null ? "" : $" ({SeenOnce.Label})"),
+        _ => DescribeNewCauses(),
     };
 
     /// <summary>The number of proven violations. Inconclusive findings are not among them.</summary>
@@ -83,9 +83,9 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
             OutcomeReason.OnlyKnownIssues => "only known issues were found, and --accept-known accepts them",
             OutcomeReason.KnownNotAccepted => "only known issues were found; add --accept-known to accept them",
             OutcomeReason.SameAsBase or OutcomeReason.WorseThanBase => Heading.ToLowerInvariant(),
-            OutcomeReason.SeenOnce => $"a new violation was {SeenOnce.Label}, and --accept-rare makes that a warning",
-            OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue when verdict.SeenOnce is not null =>
-                $"a new violation was {SeenOnce.Label}, and {checks} no result",
+            OutcomeReason.SeenOnce => "a new violation was seen once, and an earlier release let it pass",
+            OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue when verdict.PassedAsRare =>
+                $"a new violation was seen once, and {checks} no result",
             OutcomeReason.ComparisonUndecided => "the comparison with the base build has no result",
             OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue when !outcome.NewCauses.IsEmpty =>
                 $"no worse than the base build, but {checks} no result",

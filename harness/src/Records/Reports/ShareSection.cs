@@ -11,12 +11,11 @@ internal static class ShareSection
     /// <summary>Returns the header and data rows; empty if the verdict has no request counts.</summary>
     public static List<string[]> Rows(RunVerdict verdict) => verdict.Shares.IsEmpty ? [] :
     [
-        ["workload", "sent", "checked", "failed", "excused", "skipped", "loosely"],
+        ["workload", "sent", "checked", "failed", "excused", "skipped"],
         .. verdict.Shares.Select(row => new[]
         {
             $"{row.Workload} {row.Access}", Format(row.Sent), $"{Format(row.Percent)} %",
             Format(row.Failed), Format(row.Excused), Format(row.Skipped),
-            FormattableString.Invariant($"{Math.Ceiling(row.Loose * 1000.0 / Math.Max(1, row.Sent)) / 10} %"),
         }),
     ];
 

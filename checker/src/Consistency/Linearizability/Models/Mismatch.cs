@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// <param name="Expected">The right reply in full; null if there is no single one.</param>
 internal sealed record Mismatch(string Rule, string Message, int Position, string? Expected)
 {
+    /// <summary>The words with which a signature blames a write for the data that a later read finds.</summary>
+    public const string WrongEffect = "leaves the wrong";
+
     /// <summary>The most characters of a reply that a verdict keeps.</summary>
     private const int MaxExpected = 10_000;
 

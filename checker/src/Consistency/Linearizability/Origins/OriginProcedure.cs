@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 /// </summary>
 internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> accepts) : IProcedure
 {
-    public const string MissingIncrement = "an acknowledged increment is missing from a counter";
+    private const string MissingIncrement = "an acknowledged increment is missing from a counter";
 
     public const string Name = "origins";
 

@@ -28,12 +28,5 @@ internal readonly record struct TimeRange(long Earliest, long Latest)
         return (call.IsOk ? call.CompleteTime : long.MaxValue) <= (clocksUntil ?? long.MaxValue) ? time : Any;
     }
 
-    /// <summary>
-    /// Checks whether a single clock could have shown the same millisecond in both ranges, leaving out the skew
-    /// tolerance.
-    /// </summary>
-    public bool MayCoincide(TimeRange other) =>
-        Math.Max(Earliest, other.Earliest) + Tolerance <= Math.Min(Latest, other.Latest) - Tolerance + 1;
-
     public TimeRange Add(long milliseconds) => new(Earliest + milliseconds, Latest + milliseconds);
 }

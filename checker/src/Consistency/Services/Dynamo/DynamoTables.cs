@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
 {
     /// <summary>The name prefix of the rows that record whether a table exists.</summary>
-    public const string MarkPrefix = "\ntable\n";
+    private const string MarkPrefix = "\ntable\n";
 
     private const string NotFound = "ResourceNotFoundException", InUse = "ResourceInUseException";
 

@@ -11,10 +11,6 @@ internal static class SqsDeviations
     public static readonly Deviation ScopeIgnored = new(
         "DeduplicationScope is ignored without partitions", "A message is dropped for an id of another message group.");
 
-    public static readonly Deviation OrderedById = new(
-        "messages of one millisecond come in the order of their ids",
-        "A message of a FIFO group overtakes one that was sent in the same millisecond and whose id sorts later.");
-
     public static readonly Deviation ReceiveRetried = new(
         "a repeated ReceiveRequestAttemptId",
         "SQS may answer a repeated ReceiveRequestAttemptId with the same messages, which the model does not follow.",

@@ -1,6 +1,4 @@
-using System.Buffers.Text;
 using System.Globalization;
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
@@ -84,26 +82,4 @@ internal sealed class SqsQueue
     }
 
     public JsonObject? FindReceived(string receipt) => _received.GetValueOrDefault(receipt);
-
-    /// <summary>
-    /// Checks whether elastickv could deliver a message before an earlier, undelivered one. It orders messages by send
-    /// time in milliseconds, then by base64url id. Only a receive reveals the exact send time.
-    /// </summary>
-    public bool MayOvertake(QueuedMessage message, QueuedMessage earlier)
-    {
-        var (own, other) = (FindSortKey(message.Body), FindSortKey(earlier.Body));
-        return earlier.Receipt is null or ""
-            && message.Due.MayCoincide(earlier.Due)
-            && (own.Time is null || other.Time is null || own.Time == other.Time)
-            && own.Id is not null
-            && (other.Id is null || string.CompareOrdinal(own.Id, other.Id) < 0);
-    }
-
-    private (string? Time, string? Id) FindSortKey(string body)
-    {
-        var received = _received.Values.FirstOrDefault(message => message["Body"].Text() == body);
-        var id = (string?)received?["MessageId"] ?? _sent[body].Select(one => one.Id).OfType<string>().FirstOrDefault();
-        return (received?["Attributes"]?["SentTimestamp"]?.ToString(),
-            id is null ? null : Base64Url.EncodeToString(Encoding.UTF8.GetBytes(id)));
-    }
 }

@@ -139,34 +139,11 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
             if (isRetry && context.IsEnabled(SqsDeviations.ReceiveRetried))
                 return new Transition(rows);
             if (!messages.Take(bodies.Count).Select(message => message.Body).SequenceEqual(bodies))
-            {
-                if (Overtake(queue, messages, bodies) is not { } sorted || !context.IsEnabled(SqsDeviations.OrderedById))
-                    return Transition.Breaks("skips an earlier message of the group");
-                rows = rows.With(group, QueuedMessage.Write(sorted));
-            }
+                return Transition.Breaks("skips an earlier message of the group");
 
             return Hide(
                 rows, group, [.. received[group].Select(one => one["ReceiptHandle"].Text())], context.Now, timeout);
         }));
-    }
-
-    /// <summary>
-    /// Moves the messages with these bodies to the front of their group. Returns null if the ordering of elastickv's
-    /// message index could not let them overtake the others.
-    /// </summary>
-    private static List<QueuedMessage>? Overtake(SqsQueue queue, List<QueuedMessage> messages, List<string> bodies)
-    {
-        var (first, rest) = (new List<QueuedMessage>(), messages.ToList());
-        foreach (var body in bodies)
-        {
-            var at = rest.FindIndex(message => message.Body == body);
-            if (at < 0 || !rest.Take(at).All(earlier => queue.MayOvertake(rest[at], earlier)))
-                return null;
-            first.Add(rest[at]);
-            rest.RemoveAt(at);
-        }
-
-        return [.. first, .. rest];
     }
 
     /// <summary>

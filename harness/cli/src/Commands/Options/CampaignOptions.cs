@@ -75,7 +75,6 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         Description = "Lists the stages and runs with their time, and starts no node.",
     };
 
-    private readonly AcceptRareOption _acceptRare = new();
     private readonly RequestsOption _requests = new();
     private readonly ScenariosOption _scenarios = new();
     private readonly NodeSetupOptions _setup = new();
@@ -92,7 +91,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
         .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios, _separate,
-        _failFast, _dryRun, _acceptRare, _against.LastGood,
+        _failFast, _dryRun, _against.LastGood,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -149,7 +148,6 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 },
                 Kind = kind,
                 FailsFast = parsed.GetValue(_failFast),
-                AcceptsRare = parsed.GetValue(_acceptRare),
                 IsDryRun = parsed.GetValue(_dryRun),
                 Added = kind.IsFile ? planners[0].Planner.ListAdded(definition, runs) : [],
                 AllRuns = runs,

@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Cli.Commands.Options;
 internal sealed class SeriesOptions(RepeatOption repeat)
 {
     private readonly AgainstOptions _against = new();
-    private readonly AcceptRareOption _acceptRare = new();
 
     private readonly Option<bool> _bisect = new("--bisect")
     {
@@ -24,9 +23,7 @@ internal sealed class SeriesOptions(RepeatOption repeat)
             + "[default: the first new cause of the run whose plan is replayed, otherwise any]",
     };
 
-    public IEnumerable<Option> All => [.. _against.All, _bisect, _cause, _acceptRare];
-
-    public bool AcceptsRare(ParseResult parsed) => parsed.GetValue(_acceptRare);
+    public IEnumerable<Option> All => [.. _against.All, _bisect, _cause];
 
     public bool Bisects(ParseResult parsed) => parsed.GetValue(_bisect);
 

@@ -43,9 +43,6 @@ internal sealed record CampaignOrder
     /// <summary>Whether the campaign goes on adding runs while it has time.</summary>
     public bool AddsRuns => Campaign.FillsBudget || Kind.SweepsAllPoints || Change is not null;
 
-    /// <inheritdoc cref="RareFindings.Accepts"/>
-    public bool AcceptsRare { get; init; }
-
     /// <summary>Replans the campaign for a given job count; null if the runs are fixed.</summary>
     public Func<int, CampaignOrder>? ChooseFor { get; init; }
 

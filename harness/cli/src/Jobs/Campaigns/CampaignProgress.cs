@@ -71,7 +71,6 @@ internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<Campaign
                 { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",
                 _ => OutcomeText.Reason(outcome),
             },
-            outcome.Judgement?.SeenOnce is null ? "" : SeenOnce.Label,
             decided.KnownCauses.IsEmpty ? "" : $"{decided.KnownCauses.Length} known",
         ];
         return string.Join("; ", parts.Where(part => part.Length > 0));

@@ -30,7 +30,6 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
         var part = context.Progress.Add(Duration);
         using var late = new CancellationTokenSource(order.AddsRuns ? budget.UntilEnd : Timeout.InfiniteTimeSpan, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop, late.Token);
-        var rare = new RareFindings(faults, context.Output) { Accepts = order.AcceptsRare };
         var (underWay, launcher) = (new RunUnderWay(folder), new RunLauncher(faults));
         var directed = order.Points is null ? null : new DirectedRuns(order, order.Points, folder);
         context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
@@ -65,11 +64,6 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
         {
             var request = order.CreateRequest(run) with { Elections = order.FindSubject(run).Elections };
             var done = await LaunchAsync(run, request, stop);
-
-            // Unless the finding may pass, a comparison with the base makes the repeats, and --fail-fast wants none.
-            if (!context.SkipsRepeats && order.LastGood is null
-                && (order.AcceptsRare || order is { Against: null, FailsFast: false }))
-                done = await rare.RepeatAsync(request, done, stop);
             ShardFile.KeepVerdict(folder, done.Folder);
             return done;
         }

@@ -92,7 +92,6 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         .. from final in result.Final
            from attempt in result.Outcomes
            where attempt.Run.Id == final.Run.Id && attempt.Judgement?.Verdict == Verdict.Invalid
-           where attempt.Judgement!.SeenOnce is not { Accepted: true }
            let isFinal = ReferenceEquals(attempt.Entry, final.Entry)
            where isFinal || ListCauses(attempt).Except(ListCauses(final), StringComparer.Ordinal).Any()
            select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),

@@ -153,7 +153,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
     {
         var seen = CauseSorting.ListNew(context.Runs.Outcomes);
         var failures = others.Where(one => one.Verdict == Verdict.Invalid
-                || (CauseGravity.Of(one.Signature, one.Step) == Severity.Grave && !seen.Contains(one.Appearance)))
+                || (CauseGravity.Of(one.Signature) == Severity.Grave && !seen.Contains(one.Appearance)))
             .Select(one => new Retrial(one.Appearance, RetrialKind.Repeats, one))
             .ToLookup(trial => seen.Contains(trial.Cause));
         _result = _result with

@@ -79,11 +79,8 @@ internal static class RequestSearch
         using var owned = part as IDisposable;
         var protocol = (part as ServiceWorkload)?.Protocol ?? RequestTable.Redis;
         var history = HistoryReader.ReadFile(order.Folder.History).History;
-        if (RequestShrinker.Restate(protocol, history, finding, stop) is not { } sought
-            || RecordedRequest.Extract(history, finding, sought) is not [_, ..] requests)
-        {
+        if (RecordedRequest.Extract(history, finding) is not [_, ..] requests)
             return null;
-        }
 
         // Values are sent as they are printed.
         var settings = order.Plan.Settings with
@@ -97,7 +94,7 @@ internal static class RequestSearch
         var workloads = new List<IWorkload>();
         try
         {
-            var shrinker = new RequestShrinker(protocol, sought, StartAsync, TimeProvider.System);
+            var shrinker = new RequestShrinker(protocol, finding, StartAsync, TimeProvider.System);
             if (await shrinker.RunAsync(requests, budget, stop) is not var (fewest, proof))
                 return null;
             var rows = ReplayText.ListRows(protocol, part, fewest);

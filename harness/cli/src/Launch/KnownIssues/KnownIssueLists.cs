@@ -32,7 +32,6 @@ internal static class KnownIssueLists
                 IssuePromises.CheckNames(list, source);
                 KnownIssueValidator.CheckNames(list, source, IssueScenarios.AllowedIn(list), FaultCatalogue.All);
                 LifeBugs.Validate(list, source);
-                QuarantineNames.Check(list, source);
                 Misspellings.Check(list, source);
             }
 

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -36,10 +37,11 @@ internal static class Misspellings
         .. WorkloadCatalogue.All.Select(kind => kind.Name),
         .. ScenarioCatalogue.All.Select(scenario => scenario.Name),
         .. PromiseCatalogue.All.SelectMany(promise => promise.Needs.Add(promise.Id)),
-        .. QuarantineNames.FindCheckers(),
+        .. FindCheckers(),
         AvoidedFault.Restarts, AvoidedFault.Transfers, AvoidedFault.Lagging, AvoidedFault.Snapshots,
         QuietPeriodSkipped.Subject, WaitExpired.Subject, EnvelopeChecker.RaftEnvelopeSubject,
         ChangeReport.Subject,
+        "availability", "envelopes", "live", "persistent-errors", "progress", "replicas", "shards",
     ]);
 
     /// <exception cref="MalformedInputException">An entry has a misspelt command or missing feature.</exception>
@@ -58,6 +60,17 @@ internal static class Misspellings
     {
         if (Find(names, Waivable) is { } error)
             throw new BadInputException($"--allow-skip {error}");
+    }
+
+    private static List<string> FindCheckers()
+    {
+        var settings = ScenarioSetup.Usual with
+        {
+            Workload = string.Join(',', WorkloadCatalogue.All.Select(kind => kind.Name)),
+        };
+        var plan = new Plan { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };
+        using var workload = WorkloadCatalogue.Create(plan, TimeProvider.System);
+        return [.. workload.Checkers.Select(checker => checker.Name)];
     }
 
     private static string? Find(IEnumerable<string> names, Lazy<string[]> known)

@@ -42,18 +42,15 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>Whether a known issue covers the cause, and any comparison with a base build passed.</summary>
     public bool IsKnown => CauseIdentity.IsCovered(Cause) && Compared is null or { Verdict: Verdict.Valid };
 
-    /// <summary>The result of repeating its run; null unless the cause is new and no repeat showed it.</summary>
-    public SeenOnce? SeenOnce => CauseIdentity.IsCovered(Cause) ? null : Quickest.Judgement!.SeenOnce;
-
     /// <summary>Whether the cause passes although it is not listed, because it is rare or old.</summary>
-    public bool IsWarning => SeenOnce is { Accepted: true } || Sorted?.Verdict == Verdict.Valid;
+    public bool IsWarning => Sorted?.Verdict == Verdict.Valid
+        || (!CauseIdentity.IsCovered(Cause) && Quickest.Judgement!.PassedAsRare);
 
     /// <summary>A one-line description with the status, run count and known issue.</summary>
     public string Title => (Status is null ? "" : $"[{Status}] ")
         + (Compared is null ? "" : $"[{Compared.FormatStatus()}] ")
         + (Sorted is null ? "" : $"[{ShortText.Of(Sorted.Label)}] ")
         + ShortText.Of(Cause.What)
-        + (SeenOnce is null ? "" : $", {SeenOnce.Label}")
         + (Runs == 1 ? "" : $", in {Runs} runs")
         + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "")
         + (Cause.NotAccepted.IsEmpty ? "" : $"; not accepted: {ShortText.Of(string.Join(", ", Cause.NotAccepted))}");
@@ -67,7 +64,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         where outcome.Judgement?.Verdict == Verdict.Invalid
         from cause in outcome.Judgement!.Causes
         let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
-        let once = cause.Known is null && outcome.Judgement!.SeenOnce is not null ? outcome.Entry : null
+        let once = cause.Known is null && outcome.Judgement!.PassedAsRare ? outcome.Entry : null
         group (Cause: cause, Outcome: outcome) by (Identify(cause), cause.Known, beyond, once) into shown
         let found = Create([.. shown], result)
         orderby found.Runs descending

@@ -16,7 +16,6 @@ internal static class CampaignHeadline
         var open = gaps.Where(gap => result.Campaign.IsComplete && !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
         var unmet = PromiseRow.ListUnmet(result).ToLookup(row => row.IsBroken, row => row.Promise.Id);
         var ofCauses = result.Final.Any(run => run.Counted == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
-        var warnings = CampaignCause.Of(result).Count(cause => cause.SeenOnce is { Accepted: true });
         var lastGood = result.Find<LastGoodResult>()?.Build;
         var ofRuns = result.Undecided.Any() || result.LacksRuns ? Verdict.Unknown : Verdict.Valid;
         var stages = result.StageReports
@@ -26,7 +25,6 @@ internal static class CampaignHeadline
             .. stages[true],
             .. CountSorted(result),
             (ofCauses, Causes(result)),
-            (Verdict.Valid, warnings == 0 ? null : $"{Plural(warnings, "warning")} ({SeenOnce.Label})"),
             (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
             (Verdict.Unknown, result.Incomplete.Length > 1
                 ? $"{result.Incomplete.Length} shards are missing or unfinished"

@@ -47,7 +47,6 @@ internal static class CampaignVerdictFile
                 found.Cause.Known,
                 found.Cause.NotAccepted,
                 found.Runs,
-                found.SeenOnce,
                 Sorted = found.Sorted?.Class,
                 Old = found.Sorted?.IsOld,
                 Requests = found.Requests?.Path,

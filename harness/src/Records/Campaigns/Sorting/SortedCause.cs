@@ -38,7 +38,7 @@ internal sealed record SortedCause(Ruling Ruling, Severity Severity, string Last
         (CauseClass.Grave, _) when Trials.Any(trial => trial.Result.IsGrave) =>
             ["In a repeat it exposed or lost data, so it fails until it is fixed or listed."],
         (CauseClass.Grave, _) =>
-            ["Exposed, lost or unreadable data and unexplained final reads fail until they are fixed or listed."],
+            ["Exposed, lost or unreadable data and violations of consistency fail until they are fixed or listed."],
         (_, []) => [$"It was not tried on {LastGood}."],
         _ => Trials.Select(trial => trial.Describe(LastGood)).Distinct(StringComparer.Ordinal),
     };

@@ -109,7 +109,7 @@ internal sealed class CampaignReportTests
         var runs = Enumerable.Range(0, 40).Select(number => CampaignSample.Run($"s{number}")).ToList();
         var outcomes = runs.Select(run => CampaignSample.Outcome(run, Verdict.Invalid) with
         {
-            Judgement = CampaignSample.Judgement(Verdict.Invalid) with { SeenOnce = new(["U-08"], Accepted: true) },
+            Judgement = CampaignSample.Judgement(Verdict.Invalid) with { PassedAsRare = true },
             AcceptsKnown = true,
         });
         var result = new CampaignResult(

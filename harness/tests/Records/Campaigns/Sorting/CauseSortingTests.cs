@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -19,10 +20,12 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Sorting;
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 internal sealed class CauseSortingTests : IDisposable
 {
-    private const string Xadd = "not-linearizable: redis-model: XADD in a script on an expired key: the reply is wrong";
-    private const string Ltrim = "not-linearizable: redis-model: LTRIM on a list: the stored value is wrong";
-    private const string Del = "not-linearizable: redis-model", Nan = "redis-incompatible: ZINCRBY is not rejected";
-    private const string Stale = "stale-read";
+    private const string Xadd =
+        "redis-incompatible: redis-model: XADD in a script on an expired key: the reply is wrong";
+    private const string Ltrim = "redis-incompatible: redis-model: LTRIM on a list: the stored value is wrong";
+    private const string Del = "redis-incompatible: redis-model";
+    private const string Nan = "redis-incompatible: ZINCRBY is not rejected";
+    private const string Stale = "s3-incompatible";
 
     private static readonly ComparedCause OnBoth = Compare(CauseStatus.Shared, (1, 1), (1, 1));
     private static readonly ComparedCause OnNew = Compare(CauseStatus.New, (7, 7), (0, 7));
@@ -91,15 +94,6 @@ internal sealed class CauseSortingTests : IDisposable
         Assert.That(Merge().Verdict, Is.EqualTo(verdict));
     }
 
-    [TestCase(false, ExpectedResult = CauseClass.SeenOnce)]
-    [TestCase(true, ExpectedResult = CauseClass.Grave)]
-    public CauseClass An_unexplained_final_read_counts_as_a_lost_write(bool isFinal)
-    {
-        var cause = Read("emptied-set").Causes.Single(one => CauseSorting.Name(one) == Del);
-
-        return Sort([cause with { HasWrongFinalRead = isFinal }], [OnNeither]);
-    }
-
     [Test]
     public void An_old_bug_fails_if_it_lost_a_write_in_a_repeat()
     {
@@ -157,33 +151,37 @@ internal sealed class CauseSortingTests : IDisposable
         }
     }
 
-    [TestCase("cleartext", null)]
-    [TestCase("key-leak", null)]
-    [TestCase("key-part-readable", null)]
-    [TestCase("nonce-reused", null)]
-    [TestCase("write-lost", null)]
-    [TestCase("object-lost", null)]
-    [TestCase("write-twice", null)]
-    [TestCase("key-unknown", null)]
-    [TestCase("retired-key-needed", null)]
-    [TestCase("not-linearizable", "XADD on a stream: nothing is stored")]
-    [TestCase("future-value", "an acknowledged increment is missing from a counter")]
-    public void Exposed_data_and_lost_writes_fail_whatever_the_earlier_build_does(string mechanism, string? step)
+    [TestCase("cleartext")]
+    [TestCase("key-leak")]
+    [TestCase("key-part-readable")]
+    [TestCase("nonce-reused")]
+    [TestCase("write-lost")]
+    [TestCase("object-lost")]
+    [TestCase("write-twice")]
+    [TestCase("key-unknown")]
+    [TestCase("retired-key-needed")]
+    [TestCase("not-linearizable")]
+    [TestCase("stale-read")]
+    [TestCase("not-atomic")]
+    [TestCase("future-value")]
+    [TestCase("dequeued-twice")]
+    [TestCase("redis-incompatible: SET leaves the wrong contents")]
+    public void Exposed_data_and_violations_of_consistency_fail_whatever_the_earlier_build_does(string signature)
     {
-        var cause = new Cause(mechanism, "", new Finding(mechanism, "") { Diagnosis = step }, 1);
-        var behind = new Cause("stale-read", "", new Finding("stale-read", ""), 2) { Consequences = [mechanism] };
+        var mechanism = MechanismCatalogue.NameIn(signature);
+        var cause = new Cause(mechanism, "", new Finding(mechanism, ""), 1) { Signature = signature };
+        var behind = new Cause(Stale, "", new Finding(Stale, ""), 2) { Parts = [new(signature, "", 1)] };
 
         Assert.That(Sort([cause], [OnBoth]), Is.EqualTo(CauseClass.Grave));
         Assert.That(Sort([cause], [OnNeither]), Is.EqualTo(CauseClass.Grave));
-        Assert.That(
-            Sort([behind], [OnBoth]), Is.EqualTo(step is null ? CauseClass.Grave : CauseClass.OldBug));
+        Assert.That(Sort([behind], [OnBoth]), Is.EqualTo(CauseClass.Grave));
     }
 
-    [TestCase("stale-read", 0, 2, 2, CauseClass.SeenOnce)]
+    [TestCase("stale-read", 0, 2, 2, CauseClass.Grave)]
     [TestCase("s3-incompatible", 0, 2, 2, CauseClass.SeenOnce)]
-    [TestCase("stale-read", 1, 6, 6, CauseClass.Undecided)]
-    [TestCase("stale-read", 0, 0, 2, CauseClass.Undecided)]
-    [TestCase("stale-read", 0, 2, 0, CauseClass.Undecided)]
+    [TestCase(Stale, 1, 6, 6, CauseClass.Undecided)]
+    [TestCase(Stale, 0, 0, 2, CauseClass.Undecided)]
+    [TestCase(Stale, 0, 2, 0, CauseClass.Undecided)]
     [TestCase("node-died", 0, 6, 6, CauseClass.Undecided)]
     [TestCase("unavailable", 0, 6, 6, CauseClass.Undecided)]
     [TestCase("a-checker-of-the-user", 0, 6, 6, CauseClass.Undecided)]
@@ -271,10 +269,14 @@ internal sealed class CauseSortingTests : IDisposable
         CauseStatus status, (int Shown, int Runs) ours, (int Shown, int Runs) theirs) =>
         new("", status, new(ours.Shown, ours.Runs, 1), new(theirs.Shown, theirs.Runs, 1));
 
+    /// <summary>A violation of consistency is never sorted, so each is read as a wrong answer.</summary>
     private static RunVerdict Read(string name, [CallerFilePath] string thisFile = "")
     {
         var path = Path.Combine(Path.GetDirectoryName(thisFile)!, "Night", $"{name}.json");
-        using var file = File.OpenRead(path);
+        var text = File.ReadAllText(path)
+            .Replace("not-linearizable", "redis-incompatible", StringComparison.Ordinal)
+            .Replace("stale-read", Stale, StringComparison.Ordinal);
+        using var file = new MemoryStream(Encoding.UTF8.GetBytes(text));
         return VerdictFile.Read(file, path);
     }
 

@@ -97,7 +97,6 @@ internal sealed class CampaignNavigationTests : IDisposable
         outcome = outcome with
         {
             Entry = outcome.Entry with { Folder = $"/ci/job/store/{Run}" },
-            Judgement = outcome.Judgement! with { SeenOnce = new([], Accepted: false) },
         };
         var build = new RunSubject(RunSubject.ProcessDriver, "elastickv") { IsNamed = true };
         var gate = new CampaignResult(new("gate", IsComplete: true, [run]) { Tested = new([build], null) }, [outcome]);

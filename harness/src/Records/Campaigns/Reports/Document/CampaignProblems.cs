@@ -80,7 +80,6 @@ internal static class CampaignProblems
             Meaning = NameShard(cause.Quickest),
             Notes =
             [
-                .. cause.SeenOnce is { } seen ? RareViolation.Advise(seen, cause.Quickest.Entry.Folder!) : [],
                 .. cause.Sorted?.Notes ?? [],
                 .. cause.Requests is { Command: var command } ? [$"requests: {command}"] : (string[])[],
             ],
