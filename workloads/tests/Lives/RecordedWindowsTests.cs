@@ -50,8 +50,8 @@ internal sealed class RecordedWindowsTests
         from violation in Describe(step.Outcome).Complete(life)[LifeOutcome.Violations]
         group life by LifeBugs.Find(KnownIssueFile.ShippedIssues, life, violation)?.Id ?? "none" into same
         select (same.Key, same.Count()),
-        Is.EquivalentTo([("U-09", 3), ("U-10", 2), ("U-132", 8), ("none", 3)]),
-        "three exits have texts that 1b8cafce2 lacks");
+        Is.EquivalentTo([("U-04", 1), ("U-09", 3), ("U-10", 2), ("U-132", 8), ("none", 2)]),
+        "two exits have a text that 1b8cafce2 lacks");
 
     [TestCase("VB, hold append expiring enable-raft send rotate-raft, restart", LifeViolations.ClearEntry)]
     [TestCase("VBS, hold append unregistered enable-raft, restart", LifeViolations.ClearEntry)]

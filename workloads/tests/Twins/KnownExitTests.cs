@@ -22,8 +22,8 @@ internal sealed class KnownExitTests
         + "to (65535, 2) — use rotate-dek: encryption: FSM apply failed; halting apply", "U-56")]
     [TestCase("bootstrap: applier: cluster already bootstrapped with different wrapped DEK material at the same DEK "
         + "IDs — use rotate-dek: encryption: FSM apply failed; halting apply", "U-10")]
-    [TestCase("rotation: applier: keystore set rotation DEK: key_id=1: encryption: key_id already loaded with "
-        + "different key material", "U-38")]
+    [TestCase("rotation: applier: rotation DEK material: encryption: DEK material must not be reused across "
+        + "identities or purposes", "U-38")]
     [TestCase($"bootstrap: applier: bootstrap batch registry insert at index 0 (dek_id=1): {Collision}", "U-56")]
     [TestCase($"rotation: applier: cutover proposer-registration insert: {Collision}", "U-56")]
     [TestCase($"rotation: applier: raft-cutover proposer-registration insert: {Collision}", "U-56")]

@@ -62,7 +62,6 @@ internal sealed class CampaignStagesTests
             };
     }
 
-    [TestCase("", false)]
     [TestCase("gone", ExpectedResult = true)]
     [TestCase("stale-leader", ExpectedResult = false)]
     public async Task<bool> A_complete_campaign_names_an_entry_whose_scenario_is_gone(string scenario)
@@ -76,6 +75,7 @@ internal sealed class CampaignStagesTests
         return (await PlanAsync(file, $"--known-issues={list}")).Contains("Warning: X names", StringComparison.Ordinal);
     }
 
+    [TestCase("", false)]
     [TestCase("\"complete\": true,", true)]
     [TestCase("\"complete\": true, \"known-scenarios\": false,", false)]
     [TestCase("\"known-scenarios\": true,", true)]

@@ -31,19 +31,26 @@ internal sealed class FixedBugTests
         return string.Join(' ', runs.Select(run => run.Name));
     }
 
-    [Test]
+    [TestCase("--drop-known=U-06,U-85")]
+    [TestCase("--known-issues=LIST")]
     [Category("Recorded")]
-    public async Task A_run_names_the_fixed_bug_that_is_back_and_no_other_with_its_signature()
+    public async Task A_run_names_the_fixed_bug_that_is_back_and_no_other_with_its_signature(string fix)
     {
         using var folder = new TestFolder();
-        var archive = Path.Combine(Checkout.Root, "harness/cli/tests/Recordings/runs/u-70-red.tar.xz");
+        var archive = Path.Combine(Checkout.Root, "harness/cli/tests/Recordings/runs/restart-after-rotation.tar.xz");
         await Checkout.RunAsync("tar", "-xf", archive, "-C", folder.At("."));
+        var signature = KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-06").Signature[0];
+        await File.WriteAllTextAsync(folder.At("list.json"), $$"""
+            {"id": "U-06", "link": "", "fixed": "abc123", "source": ["a.go missingRegistryRowBeforeBump"],
+             "signature": "{{signature}}"}
+            """);
 
         var run = await CommandLineRun.OfAsync(
-            "judge", folder.At("u-70-red"), "--known-issues=elastickv", "--accept-known", "--drop-known=U-66,U-70");
+            "judge", folder.At("restart-after-rotation"), "--known-issues=elastickv", "--accept-known",
+            fix.Replace("LIST", folder.At("list.json"), StringComparison.Ordinal));
 
-        Assert.That(run.Output, Does.Contain("INVALID: U-70 is back").And.Contain("latestCommitTSWithIter"));
-        Assert.That(run.Output, Does.Not.Contain("U-66 is back").And.Not.Contain("No match"));
+        Assert.That(run.Output, Does.Contain("INVALID: U-06 is back").And.Contain("missingRegistryRowBeforeBump"));
+        Assert.That(run.Output, Does.Not.Contain("U-85 is back").And.Not.Contain("No match"));
     }
 
     [Test]

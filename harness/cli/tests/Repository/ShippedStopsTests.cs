@@ -16,7 +16,9 @@ internal sealed class ShippedStopsTests
 {
     private const string NoRow = "encryption startup guard: local_epoch rollback: writer-registry has no row for "
         + "full_node_id=0x8b37d07b558d826 dek_id=3 but storage_envelope_active=true; cannot prove nonce monotonicity "
-        + "for the active DEK before startup bump: encryption: sidecar local_epoch would roll back";
+        + "for the active DEK before startup bump: encryption: sidecar local_epoch for the active storage DEK is at "
+        + "or below the local writer-registry's last_seen_local_epoch, which would replay the GCM nonce prefix under "
+        + "the same DEK; refusing to start";
 
     [TestCase("key-service-outage", "applier: kek-unwrap rotation DEK: denied", ExpectedResult = "U-144")]
     [TestCase("kill", "applier: kek-unwrap rotation DEK: denied", ExpectedResult = "U-06")]

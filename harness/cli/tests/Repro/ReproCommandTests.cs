@@ -69,8 +69,8 @@ internal sealed class ReproCommandTests
         var run = await CommandLineRun.OfAsync("repro", "--fixed", "--dry-run", "--project", folder.At("p.json"));
 
         Assert.That(run.Output, Does.Contain("runs u-97.txt").And.Contain("runs u-70.txt").And.Contain("own.txt"));
-        Assert.That(run.Output, Does.Not.Contain("u-20.txt").And.Not.Contain(".json"), "open bugs and scenarios");
-        Assert.That(run.Output, Does.Match(@"^Not tested[^#]* U-03\b"));
+        Assert.That(run.Output, Does.Not.Contain("u-20.txt").And.Not.Contain("u-08.json"), "open bugs and scenarios");
+        Assert.That(run.Output, Does.Match(@"Not tested[^#]* U-03\b"));
     }
 
     [Test]

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -32,6 +33,7 @@ internal static class CampaignPreview
         ];
         if (!order.Added.IsEmpty)
             lines.Add($"added for known bugs, unless \"known-scenarios\" is false: {string.Join(", ", order.Added)}");
+        lines.AddRange(IssueScenarios.DescribeMissing(order.Campaign, order.AllRuns));
         return string.Join('\n', lines.Select(PrintableText.Of));
     }
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Archives;
-using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -140,8 +139,6 @@ internal static class CampaignSession
         campaign = campaign with { Unsupported = [.. planned, .. features, .. untested] };
         foreach (var item in untested)
             output.WriteLine(ErrorLine.Of($"will not be tested: {item.Name}: {item.Why}"));
-        foreach (var warning in IssueScenarios.DescribeMissing(campaign, order.AllRuns))
-            output.WriteLine(ErrorLine.Of(warning));
         var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);
         foreach (var gap in gaps)
             output.WriteLine($"will not be tested: {GapText.Describe(gap)}");
