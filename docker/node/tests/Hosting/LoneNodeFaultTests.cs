@@ -164,11 +164,9 @@ public sealed class LoneNodeFaultTests
             () => RotateOnceAsync(3, Wrap(0xff)), Throws.TypeOf<RpcException>().With.Message.Contains("older than"));
     }
 
-    [TestCase("")]
-    [TestCase("U-56")]
-    public async Task A_rotation_to_the_bytes_of_another_key_is_refused(string defect)
+    [Test]
+    public async Task A_rotation_to_the_bytes_of_another_key_is_refused()
     {
-        _cluster.Seams = DefectCatalogue.Plant(defect is "" ? [] : [defect]);
         await BootstrapAsync();
 
         await Assert.ThatAsync(

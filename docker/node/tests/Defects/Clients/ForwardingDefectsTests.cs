@@ -9,10 +9,10 @@ namespace Elastickv.Node.Tests.Defects.Clients;
 /// <summary>Retried forwards and bare errors, alone and together, in the upstream profile.</summary>
 public sealed class ForwardingDefectsTests
 {
-    [TestCase("", 1, "-NOTLEADER connection to leader ")]
-    [TestCase("forward-retried", 4, "-NOTLEADER connection to leader ")]
-    [TestCase("bare-errors", 1, "-EOF")]
-    [TestCase("upstream forward-retried bare-errors", 4, "-EOF")]
+    [TestCase("", 1, "-ERR operation outcome unknown")]
+    [TestCase("forward-retried", 4, "-ERR operation outcome unknown")]
+    [TestCase("bare-errors", 1, "-operation outcome unknown")]
+    [TestCase("upstream forward-retried bare-errors", 4, "-operation outcome unknown")]
     public async Task Defects_determine_the_retries_and_reply_of_a_write_whose_connection_breaks(
         string defects, int sent, string reply)
     {

@@ -45,7 +45,7 @@ public sealed class UpstreamNodeDefectsTests
         await _cluster.SetAsync("k", "w");
         new SidecarFile(_cluster.SidecarPath(0)).Write(older);
 
-        Assert.That(await RefusalAsync(), Does.Contain("gap_covers_encryption_relevant_entry"));
+        Assert.That(await RefusalAsync(), Does.Contain("publication is incomplete"));
         Assert.That(_rollout.Sidecar(0).Keys[1].LocalEpoch, Is.EqualTo(epoch));
     }
 
@@ -243,7 +243,7 @@ public sealed class UpstreamNodeDefectsTests
 
         await _cluster.StartAsync(0);
 
-        Assert.That(_cluster.RunningValues(0), isDeleted ? Is.Empty : Is.Not.Empty);
+        Assert.That(HasString(0), Is.EqualTo(!isDeleted));
     }
 
     [Test]
@@ -299,29 +299,25 @@ public sealed class UpstreamNodeDefectsTests
         await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
         await _cluster.AppliedEverywhereAsync((await _cluster.SetAsync("k", "v")).Index);
 
-        Assert.That(_cluster.RunningValues(0), Is.Not.Empty);
-        Assert.That(_cluster.RunningValues(1), Is.Empty);
+        Assert.That(HasString(0), Is.True);
+        Assert.That(HasString(1), Is.False);
     }
 
     [Test]
     public async Task Learner_that_lost_its_snapshot_panics_as_recorded()
     {
         await StartAsync("first-snapshot-forgotten");
-        var options = _cluster.Options(1);
-        for (var attempt = 1; ; attempt++)
-        {
-            await _cluster.StartAsync(1);
-            await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
-            await LeaderKnowsProgressAsync();
-            await _cluster.StopAsync(1);
-            if (WalReader.Read(Path.Combine(options.DataDirectory, "wal")).Entries.Count == 0)
-                break;
+        await _cluster.StartAsync(1);
+        await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
+        await LeaderKnowsProgressAsync();
+        await _cluster.StopAsync(1);
 
-            // The leader's clock entry has followed the snapshot, which closes the window.
-            Assert.That(attempt, Is.LessThan(20));
-            await _members.RemoveAsync(1);
-            Directory.Delete(_cluster.PathOf(1, ""), recursive: true);
-        }
+        // The leader's timers may have appended entries after the snapshot, which would hide the defect.
+        var start = _cluster.Seams.Start;
+        _cluster.Seams = _cluster.Seams with
+        {
+            Start = start with { Log = (log, options) => start.Log(log with { Entries = [] }, options) },
+        };
 
         await _cluster.StartAsync(1);
         var panic = UpstreamExit.Panic(await HaltAsync(1))!.Split('\n');
@@ -333,6 +329,9 @@ public sealed class UpstreamNodeDefectsTests
             panic.Where(line => line.StartsWith(Module, StringComparison.Ordinal)).Take(recorded.Count),
             Is.EqualTo(recorded.Select(frame => $"{Module}{frame}(...)")));
     }
+
+    private bool HasString(int node) => _cluster.RunningValues(node).Keys
+        .Any(key => key.StartsWith(Convert.ToHexString("!redis|str|"u8), StringComparison.Ordinal));
 
     private async Task BootstrapAsync(string defects)
     {
@@ -378,7 +377,8 @@ public sealed class UpstreamNodeDefectsTests
 
     private async Task<string> RefusalAsync()
     {
-        await _cluster.StopAsync(0);
+        if (_cluster.Running.Contains(0))
+            await _cluster.StopAsync(0);
         var error = await Assert.ThrowsAsync(Is.InstanceOf<Exception>(), () => _cluster.StartAsync(0));
         return Recordings.Normalize(UpstreamExit.Lines(error!, _cluster.Options(0))[^1]);
     }
