@@ -100,6 +100,18 @@ internal sealed class NodeWithoutKeysTests
             new(["n2"], RunSketch.At(9), RunSketch.At(10)));
     }
 
+    [TestCase("became leader at term 3", ExpectedResult = true)]
+    [TestCase("became follower at term 3", ExpectedResult = false)]
+    public bool Where_polling_missed_that_it_led_its_log_shows_it(string line)
+    {
+        var sketch = new RunSketch().Elect(1, "n1").Step(2, "enable-raft-envelope", raftKey: 2)
+            .Start(10, "n2", StartReason.WipedSidecar)
+            .Log("n2", "2026/01/01 00:00:00 ready", $"2026/01/01 00:00:20 INFO: 8b37 {line}");
+        var node = NodeWithoutKeys.Find(sketch.Run.ToEvidence(), "n2", new(["n2"], RunSketch.At(10), RunSketch.At(10)));
+
+        return node!.ExplainsClientResult(new("stale-read", "") { Time = RunSketch.At(25) });
+    }
+
     private static Finding OnDisk(string kind, string file) =>
         new(kind, "") { File = $"data/n/{file}", Capture = "final" };
 }

@@ -129,7 +129,7 @@ internal sealed partial class NodeWithoutKeys(
     private static long? FindFirstLead(RunEvidence evidence, string node, TriggerWindow window) => evidence.Logs
         .ReadLines(node)
         .Where(line => line.Time is { } time && window.Covers(time))
-        .Where(line => line.Text.Contains("became leader at term", StringComparison.Ordinal))
+        .Where(line => line.Text.Contains(LogLines.BecameLeader, StringComparison.Ordinal))
         .Select(line => line.Time - Parameters.ToNanoseconds(1))
         .Append(evidence.Leadership.FindFirstLead(node, window.Begin, window.Until))
         .Min();

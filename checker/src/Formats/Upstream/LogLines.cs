@@ -8,6 +8,8 @@ internal static partial class LogLines
     /// <summary>Precedes the error with which the process ends.</summary>
     public const string ServeError = " failed to serve: ";
 
+    public const string BecameLeader = "became leader at term";
+
     public const string StaleSidecar = "raft_applied_index is behind", NoKek = "no KEK source";
 
     private const RegexOptions Options = RegexOptions.ExplicitCapture;

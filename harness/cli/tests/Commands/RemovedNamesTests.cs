@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -86,6 +87,45 @@ internal sealed class RemovedNamesTests : IDisposable
         Assert.That(
             warnings.Select(line => (line.Split(' ')[1], line.Split('(', ')')[1])),
             Is.EqualTo([(list, "quarantine"), (project, "accept-rare")]));
+    }
+
+    [TestCase(true, ExpectedResult = Verdict.Valid)]
+    [TestCase(false, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_stored_verdict_of_a_rare_violation_stays(bool wasAccepted) => DecideStored($$"""
+        'seen-once': [{ 'triggered': ['U-08'], 'accepted': {{(wasAccepted ? "true" : "false")}} }],
+        'causes': [{ 'mechanism': 'stale-read', 'what': '', 'findings': 1, 'wrong-final-read': true,
+          'parts': [{ 'shows': 'stale-read', 'checker': 'c', 'findings': 1, 'steps': ['GET: outdated'] }],
+          'first': { 'kind': 'stale-read', 'message': '', 'diagnosis': 'GET: outdated' } }]
+        """);
+
+    [Test]
+    public void A_stored_verdict_of_a_quarantined_check_stays_unknown() => Assert.That(
+        DecideStored("""
+            'issues': [{ 'id': 'K-1', 'showed': true, 'quarantined': ['c'] }],
+            'remaining': [{ 'checker': 'c', 'verdict': 'unknown', 'looked': {},
+              'findings': [{ 'kind': 'quarantined', 'message': '', 'doubt': true, 'issue': 'K-1' }],
+              'not-tested': [{ 'reason': 'quarantined', 'name': 'c', 'why': '', 'issue': 'K-1' }] }],
+            'causes': [{ 'mechanism': 'stale-read', 'what': '', 'findings': 1, 'known': 'K-1 link', 'explained': '',
+              'first': { 'kind': 'stale-read', 'message': '' } }]
+            """),
+        Is.EqualTo(Verdict.Unknown));
+
+    [Test]
+    public void The_shipped_list_has_no_removed_name() =>
+        Assert.That(RemovedNames.Migrate(ConfigFile.ParseAsWritten(KnownIssueFile.ReadShippedText(), "")), Is.Empty);
+
+    /// <summary>Decides a verdict of release 1.10 after it was copied, as a merge does.</summary>
+    private static Verdict DecideStored(string fields)
+    {
+        var text = $$"""
+            { 'version': 2, {{fields}}, 'results': [{ 'checker': 'c', 'verdict': 'invalid', 'looked': {},
+              'findings': [{ 'kind': 'stale-read', 'message': '' }] }] }
+            """;
+        using var stored = new MemoryStream(Encoding.UTF8.GetBytes(text.Replace('\'', '"')));
+        using var copy = new MemoryStream();
+        VerdictFile.Write(VerdictFile.Read(stored, "verdict.json"), copy);
+        copy.Position = 0;
+        return KnownCauses.Accept(VerdictFile.Read(copy, "copy.json"));
     }
 
     private KnownIssue ReadEntry(string fields) => KnownIssueLists

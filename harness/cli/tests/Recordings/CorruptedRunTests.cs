@@ -15,11 +15,11 @@ internal sealed class CorruptedRunTests : IDisposable
     /// <summary>
     /// Each shared key gets one wrong read: a value that was never written, or a count that is too high.
     /// </summary>
-    [TestCase("expired-key", 0.98)]
-    [TestCase("dense-groups", 0.9)]
-    public async Task Wrong_replies_are_new_beside_known_bugs(string name, double share)
+    [Test]
+    public async Task Wrong_replies_are_new_beside_known_bugs()
     {
-        await UnpackAsync(name);
+        await UnpackAsync("expired-key");
+        var before = await ListNewKeysAsync();
         var path = Path.Combine(_run, "history.jsonl");
         var history = Array.ConvertAll(await File.ReadAllLinesAsync(path), line => JsonNode.Parse(line)!);
         var reads = Array.FindAll(history, one => (string?)one["type"] == "ok" && (string?)one["f"] == "read");
@@ -34,14 +34,12 @@ internal sealed class CorruptedRunTests : IDisposable
         }
 
         await File.WriteAllLinesAsync(path, history.Select(one => one.ToJsonString()));
-        await JudgeAsync();
+        var reported = await ListNewKeysAsync();
 
-        var verdict = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!;
-        var reported = verdict["causes"]!.AsArray().Where(cause => cause!["known"] is null)
-            .SelectMany(cause => cause!["keys"]!.AsArray().GetValues<string>())
-            .ToHashSet(StringComparer.Ordinal);
-        Assert.That(keys, Has.Count.GreaterThan(100));
-        Assert.That(reported, Is.SubsetOf(keys).And.Count.AtLeast(share * keys.Count));
+        keys.ExceptWith(before);
+        reported.ExceptWith(before);
+        Assert.That(keys, Has.Count.GreaterThan(50));
+        Assert.That(reported, Is.SubsetOf(keys).And.Count.AtLeast(0.98 * keys.Count));
     }
 
     [Test]
@@ -67,6 +65,13 @@ internal sealed class CorruptedRunTests : IDisposable
         await Checkout.RunAsync(
             "tar", "-xf", $"{RecordedRunTests.Folder}/{name}.tar.xz", "-C", _run, "--strip-components=1");
 
-    private Task<CommandLineRun> JudgeAsync(params string[] options) =>
-        CommandLineRun.OfAsync(["judge", _run, "--known-issues", "elastickv", "--accept-known", .. options]);
+    /// <summary>The keys with a violation that no open bug explains. The run also shows bugs that are fixed.</summary>
+    private async Task<HashSet<string>> ListNewKeysAsync()
+    {
+        await CommandLineRun.OfAsync("judge", _run, "--known-issues", "elastickv", "--accept-known");
+        var verdict = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!;
+        return verdict["causes"]!.AsArray().Where(cause => cause!["known"] is null)
+            .SelectMany(cause => cause!["keys"]!.AsArray().GetValues<string>())
+            .ToHashSet(StringComparer.Ordinal);
+    }
 }

@@ -12,7 +12,7 @@ internal sealed class RecordedRunTests
     internal static readonly string Folder = Path.Combine(Checkout.Root, "harness/cli/tests/Recordings/runs");
 
     private static readonly string[] QuickSample =
-        ["dense-groups", "u-08-fixed", "survivor-behind", "unregistered-leader"];
+        ["u-70-red", "u-08-fixed", "survivor-behind", "unregistered-leader"];
 
     private static IEnumerable<TestCaseData> Runs =>
         from path in Directory.GetFiles(Folder, "*.tar.xz")
@@ -28,6 +28,20 @@ internal sealed class RecordedRunTests
         if (Environment.GetEnvironmentVariable("ELASTICKV_JEPSEN_SNAPSHOTS") == "write")
             await File.WriteAllTextAsync($"{Folder}/{name}.txt", judged.Output);
         Assert.That(judged.Output, Is.EqualTo(await File.ReadAllTextAsync($"{Folder}/{name}.txt")), judged.Error);
+    }
+
+    /// <summary>Each lost a write or served a stale read, by a bug that is fixed.</summary>
+    [TestCase("u-08-red", "write-lost")]
+    [TestCase("skipped-then-twice", "write-twice")]
+    [TestCase("slow-reconnect", "stale-read")]
+    [Category("Recorded")]
+    public async Task A_history_that_is_not_consistent_fails_with_the_shipped_list(string name, string mechanism)
+    {
+        var judged = await CommandLineRun.OfAsync(
+            "judge", $"{Folder}/{name}.tar.xz", "--known-issues", "elastickv", "--accept-known");
+
+        Assert.That(judged.Code, Is.EqualTo(1));
+        Assert.That(judged.Output, Does.Contain($"new: {mechanism}"));
     }
 
     [Test]

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
@@ -16,8 +17,6 @@ internal static class RemovedNames
     /// <summary>The group by which the line of a trigger limited a rule to one key.</summary>
     private const string KeyGroup = "<key>";
 
-    private static readonly string[] Workarounds = ["raise-sidecar-index", "forward-canaries", "transfer-when-stalled"];
-
     private static readonly string[] AvoidanceFields = ["forwarding", "forwarded-commands"];
 
     /// <summary>The fields of explanations, triggers and tries.</summary>
@@ -35,6 +34,16 @@ internal static class RemovedNames
         ["event"] = ["new-routes", "lag"],
         ["fact"] = ["idle-since-snapshot", "before-raft-cutover", "encrypted-storage-rotation"],
     };
+
+    /// <summary>The workarounds, each with the promises for which a stored run that used it is no evidence.</summary>
+    public static IReadOnlyDictionary<string, ImmutableArray<string>> Workarounds { get; } =
+        new Dictionary<string, ImmutableArray<string>>(StringComparer.Ordinal)
+        {
+            ["raise-sidecar-index"] =
+                ["survives-crash", "survives-power-loss", "sidecars-agree", "sidecar-private", "older-sidecar-refused"],
+            ["forward-canaries"] = ["linearizable", "transactions-atomic"],
+            ["transfer-when-stalled"] = ["snapshot-brings-keys"],
+        };
 
     public static string MigrateSteps(string life) => life.Replace(Step, "restart", StringComparison.Ordinal);
 
@@ -56,7 +65,7 @@ internal static class RemovedNames
 
     private static void MigrateAvoidance(JsonObject fields, List<string> found)
     {
-        var (removed, kept) = Split(fields["workarounds"], name => Workarounds.Contains($"{name}"));
+        var (removed, kept) = Split(fields["workarounds"], name => Workarounds.ContainsKey($"{name}"));
         found.AddRange(removed.Select(name => $"{name}"));
         if (removed.Count > 0)
             fields["workarounds"] = kept;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans.Files;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
@@ -19,6 +20,6 @@ internal static class MaskedPromises
         Workaround.SeedStore =>
             [.. Sidecars, "snapshot-brings-keys", "writers-registered", "store-encrypted", "replicas-agree"],
         Workaround.RegisterBeforeRotation or Workaround.WriteBeforeRestart => [.. Restarts, "writers-registered"],
-        _ => [],
+        _ => RemovedNames.Workarounds.GetValueOrDefault(workaround, []),
     };
 }

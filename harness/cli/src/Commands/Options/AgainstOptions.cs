@@ -26,7 +26,7 @@ internal sealed class AgainstOptions
     private readonly Option<string?> _lastGood = new(LastGoodOption)
     {
         Description = "For nightly, the last build that passed. A new cause that it shows too, or a wrong answer that "
-            + "does not recur, is then only a warning. Exposed or lost data fails until it is listed.",
+            + "does not recur, is then only a warning. A grave one fails until it is listed.",
         HelpName = "BINARY|IMAGE",
     };
 

@@ -21,7 +21,7 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     /// </summary>
     public bool IsCount { get; init; }
 
-    /// <summary>Whether it is, or follows from, an unlisted cause of exposed data or lost writes.</summary>
+    /// <summary>Whether it is, or follows from, an unlisted cause that is grave.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsGrave { get; init; }
 

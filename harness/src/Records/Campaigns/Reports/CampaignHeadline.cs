@@ -62,7 +62,7 @@ internal static class CampaignHeadline
         orderby same.Key
         select (same.First().Verdict, (string?)(same.Key switch
         {
-            CauseClass.Grave => $"{Plural(same.Count(), "new finding")} of exposed data or lost writes",
+            CauseClass.Grave => $"{Plural(same.Count(), "new finding")} of exposed, lost or inconsistent data",
             CauseClass.Regression => $"{Plural(same.Count(), "regression")} since {lastGood}",
             CauseClass.OldBug => $"{Plural(same.Count(), "old bug")}, newly seen",
             CauseClass.SeenOnce => $"{Plural(same.Count(), "wrong answer")} seen once",

@@ -64,7 +64,7 @@ internal sealed class CampaignNavigationTests : IDisposable
 
         Assert.That(
             await page.EvaluateAsync<string>("String(getSelection())"),
-            Does.StartWith($"elastickv-jepsen known-issue ./store/{Run} --add-to"));
+            Does.StartWith($"elastickv-jepsen explain ./store/{Run}"));
     }
 
     [Test]
@@ -92,12 +92,9 @@ internal sealed class CampaignNavigationTests : IDisposable
     /// <summary>Opens a gate whose only run was made on another machine, and has been copied to this store.</summary>
     private async Task<IPage> OpenGateAsync()
     {
-        var run = CampaignSample.Run("dense");
+        var run = CampaignSample.Run("dense") with { Command = $"elastickv-jepsen explain /ci/job/store/{Run}" };
         var outcome = CampaignSample.Outcome(run, Verdict.Invalid, $"SET {Key}: {Key} held nothing. It now holds 1.");
-        outcome = outcome with
-        {
-            Entry = outcome.Entry with { Folder = $"/ci/job/store/{Run}" },
-        };
+        outcome = outcome with { Entry = outcome.Entry with { Folder = $"/ci/job/store/{Run}" } };
         var build = new RunSubject(RunSubject.ProcessDriver, "elastickv") { IsNamed = true };
         var gate = new CampaignResult(new("gate", IsComplete: true, [run]) { Tested = new([build], null) }, [outcome]);
         var folder = Directory.CreateDirectory(_folder.At("campaigns/merged")).FullName;
