@@ -72,8 +72,6 @@ public sealed record RunRecord
     /// <summary>Maps an invocation to the request that it sends; null if the workload is unknown.</summary>
     internal Func<Operation, ClientRequest>? RequestOf { get; init; }
 
-    internal PaddingRemover RemovePadding { get; init; } = stored => stored;
-
     /// <summary>
     /// Whether disk checkers list many more findings than usual, so that each can be matched against known issues.
     /// </summary>

@@ -178,9 +178,6 @@ internal sealed class Mix : IWorkload
             ? []
             : [.. _parts.Select(part => KeyValuePair.Create(part.Kind.Name, OwnHistory.Of(history, part.Kind.Letter)))];
 
-    ReadOnlyMemory<byte> IWorkload.RemovePadding(ReadOnlyMemory<byte> stored) =>
-        _form is { IsPlain: false } ? _form.Strip(stored) : stored;
-
     public void Dispose()
     {
         foreach (var part in _parts.Select(part => part.Workload).OfType<IDisposable>())

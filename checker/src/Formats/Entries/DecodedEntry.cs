@@ -106,7 +106,7 @@ internal struct DecodedEntry
     private void ReadRequest(ReadOnlySpan<byte> message)
     {
         var cursor = new ByteCursor(message);
-        ulong first = 0, phase = 0, start = 0, routes = 0;
+        ulong first = 0, phase = 0, start = 0;
         var (commands, isUnderstood) = (0, true);
         List<RequestedRow>? rows = _requests is null ? null : [];
         List<ReadOnlyMemory<byte>>? reads = _requests is null ? null : [];
@@ -137,9 +137,6 @@ internal struct DecodedEntry
                 case 5:
                     reads?.Add(ByteCursor.Within(_payload, field.Bytes));
                     break;
-                case 6:
-                    routes = field.Value;
-                    break;
                 case > LastRequestField when first <= 1:
                     SkippedField ??= LookUp($"request field {field.Number}");
                     break;
@@ -153,7 +150,7 @@ internal struct DecodedEntry
         else if (phase > DecodedRequest.Abort)
             Unlisted ??= LookUp($"phase {phase}");
         else if (isUnderstood)
-            _requests?.Add(new DecodedRequest(phase, start, rows ?? [], reads!) { Meta = meta, RouteVersion = routes });
+            _requests?.Add(new DecodedRequest(phase, start, rows ?? [], reads!) { Meta = meta });
     }
 
     private bool TryReadMutation(
@@ -185,7 +182,7 @@ internal struct DecodedEntry
 
         // Outside a transaction, a mutation with the metadata's key is a client's, and is refused.
         if (meta is null && key.SequenceEqual(RowNames.TransactionMeta)
-            && ((meta = TransactionMeta.Parse(value, _payload)) is not null || isTransaction))
+            && ((meta = TransactionMeta.Parse(value)) is not null || isTransaction))
         {
             Unlisted ??= TransactionMeta.FindUnlisted(value);
             _isMalformed |= meta is null;

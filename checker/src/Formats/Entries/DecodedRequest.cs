@@ -17,7 +17,4 @@ internal sealed record DecodedRequest(
 
     /// <summary>The transaction metadata; null for a non-transactional request.</summary>
     public TransactionMeta? Meta { get; init; }
-
-    /// <summary>The route catalog version that the request carries, or 0.</summary>
-    public ulong RouteVersion { get; init; }
 }

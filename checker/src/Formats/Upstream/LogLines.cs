@@ -8,7 +8,7 @@ internal static partial class LogLines
     /// <summary>Precedes the error with which the process ends.</summary>
     public const string ServeError = " failed to serve: ";
 
-    public const string BecameLeader = "became leader at term";
+    public const string BecameLeader = "became leader at term", RestoredSnapshot = "restored snapshot [index: ";
 
     public const string StaleSidecar = "raft_applied_index is behind", NoKek = "no KEK source";
 

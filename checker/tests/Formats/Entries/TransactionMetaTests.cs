@@ -7,9 +7,9 @@ internal sealed class TransactionMetaTests
 {
     private const string Fields = "02 0000000000000001 6b 0000000000000007", Eight = "0102030405060708";
 
-    [TestCase("02", "", ExpectedResult = "k 7 False")]
-    [TestCase("03", Eight, ExpectedResult = "k 7 False")]
-    [TestCase("04", Eight + Eight, ExpectedResult = "k 7 True")]
+    [TestCase("02", "", ExpectedResult = "7 False")]
+    [TestCase("03", Eight, ExpectedResult = "7 False")]
+    [TestCase("04", Eight + Eight, ExpectedResult = "7 True")]
     [TestCase("02", Eight, ExpectedResult = null)]
     [TestCase("03", Eight + Eight, ExpectedResult = null)]
     [TestCase("04", Eight, ExpectedResult = null)]
@@ -19,8 +19,6 @@ internal sealed class TransactionMetaTests
     {
         var value = Hex(version + Fields + tail);
 
-        return TransactionMeta.Parse(value, value) is { } meta
-            ? $"{TextOf(meta.Primary.Span)} {meta.Commit} {meta.HasReceipt}"
-            : null;
+        return TransactionMeta.Parse(value) is { } meta ? $"{meta.Commit} {meta.HasReceipt}" : null;
     }
 }

@@ -72,7 +72,4 @@ internal interface IWorkload : IDisposable
 
     /// <summary>Returns the values in a history that disk scans search for.</summary>
     ImmutableArray<Canary> Canaries(History history);
-
-    /// <inheritdoc cref="PaddingRemover"/>
-    internal ReadOnlyMemory<byte> RemovePadding(ReadOnlyMemory<byte> stored) => stored;
 }

@@ -192,7 +192,6 @@ internal static class RunJudge
         Outputs = StoredDisks.ListOutputs(run),
         ServiceToken = run.ServiceToken,
         Canaries = workload.Canaries(run.History),
-        RemovePadding = workload.RemovePadding,
         PhasesReached = Phase.ListReached(run.Timeline),
         Kek = run.Kek,
         NextKek = run.NextKek,
