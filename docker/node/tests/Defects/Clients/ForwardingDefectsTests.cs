@@ -6,21 +6,24 @@ using Elastickv.Node.Tests.Redis.Forwarding;
 
 namespace Elastickv.Node.Tests.Defects.Clients;
 
-/// <summary>Retried forwards and bare errors, alone and together, in the upstream profile.</summary>
+/// <summary>Retried forwards and bare errors, alone and together.</summary>
 public sealed class ForwardingDefectsTests
 {
-    [TestCase("", 1, "-ERR operation outcome unknown")]
-    [TestCase("forward-retried", 4, "-ERR operation outcome unknown")]
-    [TestCase("bare-errors", 1, "-operation outcome unknown")]
-    [TestCase("upstream forward-retried bare-errors", 4, "-operation outcome unknown")]
+    [TestCase("", 1, "-NOTLEADER connection to leader ")]
+    [TestCase("forward-retried", 2, ":2")]
+    [TestCase("bare-errors", 1, "-EOF")]
+    [TestCase("upstream forward-retried bare-errors", 2, ":2")]
     public async Task Defects_determine_the_retries_and_reply_of_a_write_whose_connection_breaks(
         string defects, int sent, string reply)
     {
+        int connections = 0;
         await using var leader = new ScriptedPeer(async (self, stream) =>
         {
             await self.ReadAsync(stream);
             await ScriptedPeer.WriteAsync(stream, "+OK\r\n");
             await self.ReadAsync(stream);
+            if (Interlocked.Increment(ref connections) > 1)
+                await ScriptedPeer.WriteAsync(stream, ":2\r\n");
         });
         ImmutableArray<string> names = [.. defects.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
         await using var fixture = new ServerFixture { Seams = DefectCatalogue.Plant(names) };
@@ -28,7 +31,7 @@ public sealed class ForwardingDefectsTests
             fixture.Group.Member("n2"),
             "n1",
             leader.Address,
-            ServerFixture.Upstream() with { DialLimit = TimeSpan.FromSeconds(30) }));
+            ServerFixture.Options with { LeaderSearch = TimeSpan.FromSeconds(30) }));
 
         Assert.That(await client.CallAsync("INCR", "k"), Does.StartWith(reply));
         Assert.That(leader.Received, Has.Exactly(sent).EqualTo("INCR k"));

@@ -304,20 +304,14 @@ public sealed class UpstreamNodeDefectsTests
     }
 
     [Test]
-    public async Task Learner_that_lost_its_snapshot_panics_as_recorded()
+    public async Task Learner_that_lost_its_log_panics_as_recorded()
     {
-        await StartAsync("first-snapshot-forgotten");
+        await StartAsync("upstream");
         await _cluster.StartAsync(1);
         await _cluster.AppliedEverywhereAsync(await _members.AddLearnerAsync(1));
         await LeaderKnowsProgressAsync();
         await _cluster.StopAsync(1);
-
-        // The leader's timers may have appended entries after the snapshot, which would hide the defect.
-        var start = _cluster.Seams.Start;
-        _cluster.Seams = _cluster.Seams with
-        {
-            Start = start with { Log = (log, options) => start.Log(log with { Entries = [] }, options) },
-        };
+        Directory.Delete(_cluster.PathOf(1, ""), recursive: true);
 
         await _cluster.StartAsync(1);
         var panic = UpstreamExit.Panic(await HaltAsync(1))!.Split('\n');
