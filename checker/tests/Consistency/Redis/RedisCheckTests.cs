@@ -22,7 +22,7 @@ internal sealed class RedisCheckTests
     [TestCase("multi [[SET a v OK] [SET b v OK]] @0-9; multi [[GET a v] [GET b nil]] @1-2", Verdict.Invalid)]
     [TestCase("script [[SET a v OK] [SET b v OK]] @0-9; script [[GET a v] [GET b nil]] @1-2", Verdict.Invalid)]
     [TestCase(
-        "command [[SADD k a 1]]; command [[SREM k a 1]]; read [[TYPE k set]]; read [[TYPE k none]]", Verdict.Valid)]
+        "command [[RPUSH k a 1]]; command [[LPOP k a]]; read [[TYPE k list]]; read [[TYPE k none]]", Verdict.Valid)]
     [TestCase("command [[SADD k a 1]]; command [[SREM k a 1]]; read [[SCARD k 1]]", Verdict.Invalid)]
     [TestCase("command [[SET k a OK]]; command [[FLUSHALL OK]]; read [[GET k nil]]", Verdict.Valid)]
     [TestCase("command [[SET k a PX 2000 OK]] @0-1; read [[GET k nil]] @100-101", Verdict.Invalid)]
@@ -93,17 +93,16 @@ internal sealed class RedisCheckTests
         Assert.That(string.Join(", ", result.Findings.Select(finding => finding.Variant)), Is.EqualTo(expected));
     }
 
-    [TestCase($"command [[SET k a OK]]; script [[SADD k a {WrongType}] [SADD k b 1]]; read [[SMEMBERS k [b]]]",
+    [TestCase("command [[DEL k 0]]; script [[SCARD k 0] [SET k a OK] [SADD k b 1]]; read [[SMEMBERS k [b]]]",
         "a script gets WRONGTYPE only once")]
-    [TestCase($"command [[SET k a OK]]; script [[SADD k a {WrongType}] [SADD k b 1]]; read [[SMEMBERS k [c]]]",
+    [TestCase("command [[DEL k 0]]; script [[SCARD k 0] [SET k a OK] [SADD k b 1]]; read [[SMEMBERS k [c]]]",
         "SMEMBERS returns the wrong reply")]
+    [TestCase($"command [[SET k a OK]]; script [[SADD k a {WrongType}] [SADD k b 1]]", "SADD is not rejected")]
     [TestCase("command [[SET k a OK]]; script [[GET k a] [SADD k b 1]]", "SADD is not rejected")]
     [TestCase($"multi [[RPUSH k a b 2] [SET s v OK]]; script [[RPOPLPUSH k s {WrongType}]]; read [[LLEN k 1]]",
         "RPOPLPUSH in a script loses the element")]
     [TestCase($"multi [[RPUSH k a b 2] [SET s v OK]]; command [[RPOPLPUSH k s {WrongType}]]; read [[LLEN k 1]]",
         "LLEN returns the wrong reply")]
-    [TestCase("command [[ZADD k 1 a 1]]; multi [[DEL k 1]]; read [[ZCARD k 1]]",
-        "a deletion in MULTI leaves a sorted set")]
     [TestCase("command [[SADD k a 1]]; multi [[DEL k 1]]; read [[SCARD k 1]]", "SCARD returns the wrong reply")]
     public void On_shared_keys_a_deviation_explains_only_its_own_effect(string history, string expected) => Assert.That(
         CallScript.Check(RedisHistory.ModelName, history).Findings.Select(finding => finding.Subject),

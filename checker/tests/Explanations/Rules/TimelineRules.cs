@@ -61,6 +61,9 @@ internal static class TimelineRules
         Stop(StopProof.EmptyLog, proof => WithLog(proof ? new ForgedWal() : new ForgedWal().Entry(1, 2, []))),
         Stop(StopProof.StoreMovedAside, proof => new Disk("n1").With("data/n1/fsm.db-restore-backup-1/LOCK", [])
             .With(proof ? "data/n1/other" : "data/n1/fsm.db/LOCK", []).Image),
+        Row("StartsAgain", new NodeDownExplanation { Error = "stopped", Proof = StopProof.StartsAgain },
+            proof => new RunSketch().Exit(10, "n1", "engine stopped").Start(12, proof ? "n1" : "n2").Run,
+            new RefusalChecker()),
         Row("missing-keys", new MissingKeysExplanation(new(TriggerEvent.Start) { Name = [StartReason.WipedSidecar] }),
             proof => new RunSketch().Elect(1, "n1").Step(2, proof ? "enable-storage-envelope" : "bootstrap")
                 .Start(5, "n2", StartReason.WipedSidecar).Event(9, RunEventKind.Capture, "final").Run,

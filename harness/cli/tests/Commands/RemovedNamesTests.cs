@@ -86,7 +86,7 @@ internal sealed class RemovedNamesTests : IDisposable
         Assert.That(ProjectFile.Read(project).Entries.Select(entry => entry.Key.Name), Is.EqualTo(["known-issues"]));
         Assert.That(
             warnings.Select(line => (line.Split(' ')[1], line.Split('(', ')')[1])),
-            Is.EqualTo([(list, "quarantine"), (project, "accept-rare")]));
+            Is.EqualTo([(project, "accept-rare"), (list, "quarantine")]));
     }
 
     [TestCase(true, ExpectedResult = Verdict.Valid)]

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Cli.Tests.Repository;
 namespace Elastickv.Jepsen.Cli.Tests.Recordings;
 
 /// <summary>
-/// Runs of the real elastickv (d9a031d), each beside a snapshot of its verdict, signatures and reasons. Those named
-/// <c>fixed</c> are of a build without that bug. <c>make snapshots</c> writes the snapshots again.
+/// Runs of the real elastickv (d9a031d), each beside a snapshot of its verdict, signatures and reasons. The shipped
+/// list describes a later commit, so a bug that it has fixed is new. <c>make snapshots</c> writes the snapshots again.
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
 internal sealed class RecordedRunTests
@@ -12,7 +12,7 @@ internal sealed class RecordedRunTests
     internal static readonly string Folder = Path.Combine(Checkout.Root, "harness/cli/tests/Recordings/runs");
 
     private static readonly string[] QuickSample =
-        ["u-70-red", "u-08-fixed", "survivor-behind", "unregistered-leader"];
+        ["u-70-red", "bootstrap-applied-again", "halted-writers", "unregistered-leader"];
 
     private static IEnumerable<TestCaseData> Runs =>
         from path in Directory.GetFiles(Folder, "*.tar.xz")
@@ -50,12 +50,11 @@ internal sealed class RecordedRunTests
         var folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
         try
         {
-            File.Copy($"{Folder}/u-70-fixed.tar.xz", $"{folder}/fixed.tar.xz");
+            File.Copy($"{Folder}/busy-follower.tar.xz", $"{folder}/valid.tar.xz");
             await Checkout.RunAsync("tar", "-xf", $"{Folder}/u-70-red.tar.xz", "-C", folder);
             await File.WriteAllTextAsync($"{folder}/broken.tar.gz", "no archive");
 
-            var judged = await CommandLineRun.OfAsync(
-                "judge", folder, "--known-issues", "elastickv", "--accept-known", "--drop-known", "U-70");
+            var judged = await CommandLineRun.OfAsync("judge", folder, "--known-issues", "elastickv", "--accept-known");
 
             Assert.That(judged.Code, Is.EqualTo(1));
             Assert.That(
