@@ -166,7 +166,7 @@ internal sealed class ReproCommand
                 ? RequestFile.IsPath(name)
                 : issue.HasShortestLives);
             var slow = string.Join(", ", isQuick[false].Select(issue => issue.Id));
-            var note = $"Not tested, for lack of a request file: {slow}. The gate and the nightly run their scenarios.";
+            var note = $"Not tested, for lack of a request file: {slow}. The gate and the nightly run any scenarios.";
             foreach (var line in slow is "" ? [] : TextLayout.Fit(note))
                 parsed.InvocationConfiguration.Output.WriteLine(PrintableText.Of(line));
             return [.. isQuick[true]];
