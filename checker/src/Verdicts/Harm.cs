@@ -10,6 +10,11 @@ internal enum Harm
 
     /// <summary>The bug stops a node or its writes.</summary>
     StopsNodes,
+
+    /// <summary>A history has no legal order, as after a stale read. That may also be a lost write.</summary>
+    Inconsistent,
+
+    /// <summary>A single reply is not what its protocol specifies.</summary>
     WrongAnswer,
     Minor,
 }

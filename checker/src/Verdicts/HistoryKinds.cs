@@ -63,22 +63,22 @@ internal static class HistoryKinds
 
     public static readonly FindingKind DequeuedTwice = new(
         "dequeued-twice",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "an element was dequeued twice",
         "an element that was enqueued once is dequeued at most once");
 
     public static readonly FindingKind DuplicateId = new(
-        "duplicate-id", Harm.WrongAnswer, "two requests were given the same id", "every generated id is unique");
+        "duplicate-id", Harm.Inconsistent, "two requests were given the same id", "every generated id is unique");
 
     public static readonly FindingKind IncompatibleReads = new(
         "incompatible-reads",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "two reads contradict each other",
         "of two reads of data that only grows, one includes the other");
 
     public static readonly FindingKind NotEmpty = new(
         "not-empty",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a queue that held an element was reported empty",
         "a dequeue returns an element if the queue has one");
 

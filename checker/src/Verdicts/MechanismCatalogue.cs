@@ -32,7 +32,7 @@ internal static class MechanismCatalogue
     /// </summary>
     public static Mechanism NodeBehind { get; } = new(
         "node-behind",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "one node served older values than the others",
         "a lagging node forwards the read to the leader or returns an error",
         MechanismScope.Key);

@@ -19,7 +19,7 @@ internal static class RankedMechanisms
 
     public static readonly Mechanism FailedWriteApplied = new(
         "failed-write-applied",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a write took effect although it was reported as failed",
         "a write that fails with a definite error never takes effect",
         MechanismScope.Key);
@@ -33,56 +33,56 @@ internal static class RankedMechanisms
 
     public static readonly Mechanism FutureValue = new(
         "future-value",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a read returned a value that had not been written",
         "a read returns only values whose write has already begun",
         MechanismScope.Key);
 
     public static readonly Mechanism StaleRead = new(
         MechanismCatalogue.StaleRead,
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a stale read returned an older value after a newer one",
         "once a value is acknowledged or read, no later read returns an older one",
         MechanismScope.Key);
 
     public static readonly Mechanism NotAtomic = new(
         MechanismCatalogue.NotAtomic,
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "transactions are not strictly serializable",
         "a transaction takes effect atomically, and after every transaction that completed before it began",
         MechanismScope.Key);
 
     public static readonly Mechanism WrongOrder = new(
         "wrong-order",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "elements were returned in the wrong order",
         "a queue returns elements in FIFO order, and a sorted set in score order",
         MechanismScope.Key);
 
     public static readonly Mechanism LeftOut = new(
         "left-out",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a range read omitted a member",
         "a range read of a sorted set returns every member whose score is in the range",
         MechanismScope.Key);
 
     public static readonly Mechanism WrongLifetime = new(
         "wrong-lifetime",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a value expired too early, or was served after its TTL",
         "a value lives as long as its TTL, within the clock skew between client and node",
         MechanismScope.Key);
 
     public static readonly Mechanism DeliveredTwice = new(
         "delivered-twice",
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "a message was delivered to two consumers at once",
         "a received message stays hidden from other consumers until its visibility timeout expires",
         MechanismScope.Key);
 
     public static readonly Mechanism NotLinearizable = new(
         MechanismCatalogue.NotLinearizable,
-        Harm.WrongAnswer,
+        Harm.Inconsistent,
         "the history is not linearizable",
         "one order of all operations, consistent with real time, explains every reply",
         MechanismScope.Key);

@@ -26,7 +26,7 @@ internal static class ExitTable
 
     public static Severity Classify(Harm harm) => harm switch
     {
-        Harm.LosesData or Harm.ExposesData => Severity.Grave,
+        Harm.LosesData or Harm.ExposesData or Harm.Inconsistent => Severity.Grave,
         Harm.WrongAnswer or Harm.Minor => Severity.WrongAnswer,
         _ => Severity.Outage,
     };

@@ -45,6 +45,7 @@ internal static class HarmOrder
         Harm.LosesData => "loses data",
         Harm.ExposesData => "exposes data",
         Harm.StopsNodes => "stops nodes",
+        Harm.Inconsistent => "inconsistent",
         Harm.WrongAnswer => "wrong answer",
         _ => "minor",
     };

@@ -9,15 +9,10 @@ namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 /// <summary>Gives a run's cause its severity. It looks only at what no known issue accepts.</summary>
 internal static class CauseGravity
 {
-    /// <summary>The violations of consistency that name no key.</summary>
-    private static readonly string[] OfWholeHistory =
-        [HistoryKinds.DequeuedTwice, HistoryKinds.IncompatibleReads, HistoryKinds.NotEmpty];
-
     public static Severity Of(Cause cause) => ListSignatures(cause).Select(Of).DefaultIfEmpty(Severity.Outage).Min();
 
     /// <summary>
-    /// A history cannot tell a lost write from a wrong read, so every violation of consistency is grave. Only a reply
-    /// that a protocol's model rejects, without a write having left wrong data, counts as a wrong answer.
+    /// Only a reply that a protocol's model rejects, without a write having left wrong data, counts as a wrong answer.
     /// </summary>
     /// <param name="signature">A signature or a mechanism.</param>
     public static Severity Of(string signature) =>
@@ -29,13 +24,10 @@ internal static class CauseGravity
                 signature.Contains(Mismatch.WrongEffect, StringComparison.Ordinal)
                     ? Severity.Grave
                     : Severity.WrongAnswer,
-            (_, var name) => IsOfConsistency(name) ? Severity.Grave : Severity.Outage,
+            _ => Severity.Outage,
         };
 
     public static bool IsGrave(Cause cause) => Of(cause) == Severity.Grave;
-
-    private static bool IsOfConsistency(string mechanism) => OfWholeHistory.Contains(mechanism)
-        || MechanismCatalogue.ByName.GetValueOrDefault(mechanism)?.Scope == MechanismScope.Key;
 
     private static ImmutableArray<string> ListSignatures(Cause cause) => cause.Known is not null ? cause.NotAccepted :
     [
