@@ -31,6 +31,9 @@ internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-fai
         /// </summary>
         private static readonly TimeSpan TransferTime = TimeSpan.FromMilliseconds(250);
 
+        /// <summary>How long the marker waits, so that a transfer meets it on a busy machine too.</summary>
+        private static readonly TimeSpan DrainTime = TimeSpan.FromMilliseconds(150);
+
         private volatile bool _isShut;
         private int _transfers;
 
@@ -65,6 +68,7 @@ internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-fai
             Applied? applied = null;
             try
             {
+                await Task.Delay(DrainTime, cancellationToken);
                 if (Volatile.Read(ref _transfers) > 0)
                     throw new NotLeaderException(
                         "etcd raft leadership transfer is in progress", mayHaveHappened: false);
