@@ -57,13 +57,7 @@ internal static class CommandLine
             if (ProjectOptions.Announce(parsed) is { } project)
                 output.WriteLine(project);
             OutdatedFiles.Warn(parsed, error);
-            var configuration = new InvocationConfiguration
-            {
-                Output = output,
-                Error = error,
-                EnableDefaultExceptionHandler = false,
-                ProcessTerminationTimeout = null,
-            };
+            var configuration = Configure(output, error);
             var code = await (FormatsOption.Read(parsed)?.Apply(Invoke) ?? Invoke());
             return builds.Loss is { } loss ? throw new BadInputException(loss) : code;
 
@@ -104,6 +98,14 @@ internal static class CommandLine
             return ExitCode.Failure;
         }
     }
+
+    private static InvocationConfiguration Configure(TextWriter output, TextWriter error) => new()
+    {
+        Output = output,
+        Error = error,
+        EnableDefaultExceptionHandler = false,
+        ProcessTerminationTimeout = null,
+    };
 
     private static string DescribeRejection(EngineException exception) =>
         $"the Docker Engine rejected a request that the run depends on: {ErrorLine.Of(exception.Message)}. "

@@ -105,6 +105,19 @@ public sealed class NodeHost : IAsyncDisposable
             time,
             log.Write);
         _frontEnds.AddRange(FrontEnds.Create(options, _redis.Router, seams.JsonServices));
+        MapDataServices(options, seams);
+        if (options.MetricsAddress.Length > 0)
+            _metrics = MetricsServer.At(
+                options.MetricsAddress,
+                options.MetricsToken,
+                new NodeMetrics(Consensus, _groups[0].Counters, seams.Admin.Measuring(view), metrics)
+                {
+                    OmitsZeroFailures = options.Profile == NodeProfile.Upstream,
+                });
+    }
+
+    private void MapDataServices(NodeOptions options, NodeSeams seams)
+    {
         var raw = new RawStore(_redis.Router) { Ready = _startupRotation?.ClientsAdmitted ?? Task.CompletedTask };
         foreach (var endpoint in _groups.Select(group => group.Endpoint))
         {
@@ -117,15 +130,6 @@ public sealed class NodeHost : IAsyncDisposable
             endpoint.MapService(
                 new DistributionCalls(raw, Consensus, options.Ranges) { AllowsSplits = options.AllowsSplits });
         }
-
-        if (options.MetricsAddress.Length > 0)
-            _metrics = MetricsServer.At(
-                options.MetricsAddress,
-                options.MetricsToken,
-                new NodeMetrics(Consensus, _groups[0].Counters, seams.Admin.Measuring(view), metrics)
-                {
-                    OmitsZeroFailures = options.Profile == NodeProfile.Upstream,
-                });
     }
 
     /// <summary>The default group's raw row store.</summary>

@@ -145,12 +145,28 @@ internal sealed class DockerCluster : ICluster
         _engine.Dispose();
     }
 
+    /// <summary>Creates the run's folder, and returns the KEKs, which it keeps there unless they were given.</summary>
+    private static KekPair PrepareFolder(DockerClusterOptions options)
+    {
+        Directory.CreateDirectory(options.RunDirectory);
+        return options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"), options.Tuning.KekSeed);
+    }
+
+    private static IEnumerable<DockerNode> CreateNodes(
+        EngineClient engine, DockerNetwork network, List<NodeParts> parts, string folder, TimeProvider time)
+    {
+        var ids = network.Abilities.ResetObstacle is null ? parts.ConvertAll(part => part.Node.Id) : [];
+        return parts.Select(part => new DockerNode(engine, part, folder, time)
+        {
+            DropPeers = () => GracefulStop.DropPeersAsync(network, part.Node.Id, ids),
+        });
+    }
+
     private static async Task<DockerCluster> PrepareAsync(
         EngineClient engine, RunLabels labels, DockerClusterOptions options, NodeImage image, ContainerDisks disks,
         TimeProvider time, CancellationToken cancellationToken)
     {
-        Directory.CreateDirectory(options.RunDirectory);
-        var keks = options.Keks ?? KekPair.Create(Path.Combine(options.RunDirectory, "kek"), options.Tuning.KekSeed);
+        var keks = PrepareFolder(options);
         options.Say($"creating {options.NodeCount} nodes from {options.Image} on the Docker Engine at {engine.Address}, with a network, volumes and a toolbox for each node");
         var probe = ProbeAsync(image, options, cancellationToken);
         // Only a defect makes the containers depend on the probe before their command lines are needed.
@@ -198,11 +214,7 @@ internal sealed class DockerCluster : ICluster
             var toolboxes = parts.Select(part => part.Toolbox).ToList();
             var network = await DockerNetwork.CreateAsync(toolboxes, cancellationToken);
             var noClock = await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken);
-            var ids = network.Abilities.ResetObstacle is null ? parts.ConvertAll(part => part.Node.Id) : [];
-            var nodes = parts.Select(part => new DockerNode(engine, part, options.RunDirectory, time)
-            {
-                DropPeers = () => GracefulStop.DropPeersAsync(network, part.Node.Id, ids),
-            });
+            var nodes = CreateNodes(engine, network, parts, options.RunDirectory, time);
             return new DockerCluster(engine, labels, options, containers, disks, [.. nodes])
             {
                 Toolboxes = toolboxes,

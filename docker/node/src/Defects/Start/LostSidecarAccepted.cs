@@ -1,4 +1,3 @@
-using Elastickv.Node.Defects.Upstream.Keys;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Start;

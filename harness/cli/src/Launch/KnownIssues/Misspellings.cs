@@ -1,7 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
-using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -64,8 +63,14 @@ internal static class Misspellings
 
     private static List<string> FindCheckers()
     {
-        var settings = ScenarioSetup.Usual with
+        var settings = new PlanSettings
         {
+            Nodes = 1,
+            TimeLimit = TimeSpan.Zero,
+            Rate = 1,
+            Concurrency = 1,
+            Faults = [],
+            SnapshotCount = 1,
             Workload = string.Join(',', WorkloadCatalogue.All.Select(kind => kind.Name)),
         };
         var plan = new Plan { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };

@@ -1,4 +1,5 @@
 using Elastickv.Node.Consensus.Loop;
+using Elastickv.Node.Defects.Start;
 using Elastickv.Node.Encryption.Envelopes;
 using Elastickv.Node.Seams;
 using Elastickv.Node.Snapshots;

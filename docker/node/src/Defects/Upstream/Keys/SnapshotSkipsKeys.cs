@@ -1,4 +1,5 @@
 using Elastickv.Node.Defects.Snapshots;
+using Elastickv.Node.Defects.Start;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Keys;

@@ -8,7 +8,7 @@ using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Storage.Mvcc;
 
-namespace Elastickv.Node.Defects.Upstream.Keys;
+namespace Elastickv.Node.Defects.Start;
 
 /// <summary>
 /// Defect: like the real elastickv, a node without keys skips encrypted entries, applies registrations, and halts at a
