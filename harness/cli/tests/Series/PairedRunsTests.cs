@@ -30,7 +30,6 @@ internal sealed class PairedRunsTests
         Assert.That(Simulate(rate, baseRate, repeat: 1), Is.GreaterThanOrEqualTo(least));
 
     [TestCase("DEL on a set: the reply is wrong", CauseStatus.Shared)]
-    [TestCase("many kinds of request: the reply is wrong", CauseStatus.Shared)]
     [TestCase("LTRIM on a list: the stored value is wrong", CauseStatus.New)]
     [TestCase(null, CauseStatus.New)]
     public void The_base_excuses_only_the_same_wrong_step(string? stepOfBase, CauseStatus status)

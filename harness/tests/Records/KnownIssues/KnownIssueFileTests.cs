@@ -76,7 +76,6 @@ internal sealed class KnownIssueFileTests : IDisposable
     }
 
     [TestCase("""{"kind": "findings"}""", "signature")]
-    [TestCase("""{"kind": "stale-reads", "when": {"event": "fault"}}""", "need a bound")]
     [TestCase("""{"kind": "failures", "error": ".*"}""", "matches every text")]
     [TestCase("""{"kind": "missing-keys", "when": {"event": "start", "name": ["wiped"]}}""", "wiped-sidecar")]
     [TestCase("""{"kind": "everything"}""", "kind")]

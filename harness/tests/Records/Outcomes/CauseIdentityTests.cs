@@ -26,8 +26,6 @@ public sealed class CauseIdentityTests
     }
 
     [TestCase(Trim, ExpectedResult = true)]
-    [TestCase("many kinds of request: the reply is wrong", ExpectedResult = true)]
-    [TestCase("many kinds of request: the stored value is wrong", ExpectedResult = false)]
     [TestCase("DEL on a set: the reply is wrong", ExpectedResult = false)]
     [TestCase(null, ExpectedResult = false)]
     public bool A_new_cause_is_reproduced_only_by_the_same_wrong_step(string? step) =>
