@@ -34,8 +34,8 @@ internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     public ImmutableArray<RecoveryTime> Recoveries { get; init; } = [];
 
     /// <summary>Everything that the checkers report as untested, each item once.</summary>
-    public ImmutableArray<Untested> NotTested =>
-        Results.IsDefault ? [] : [.. Results.Concat(Remaining).SelectMany(result => result.NotTested).Distinct()];
+    public ImmutableArray<Untested> NotTested => Results.IsDefault ? []
+        : [.. BlindChecks.Merge(Results.Concat(Remaining).SelectMany(result => result.NotTested))];
 
     /// <summary>The most severe checker verdict; <see cref="Verdict.Unknown"/> if no checker ran.</summary>
     public Verdict Verdict => Results.IsDefaultOrEmpty ? Verdict.Unknown : Results.Max(result => result.Verdict);

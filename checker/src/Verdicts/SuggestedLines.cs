@@ -5,9 +5,15 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <summary>Merges the checkers' suggested format inventory entries into as few as possible.</summary>
 internal static class SuggestedLines
 {
-    public static List<InventoryLine> Of(IEnumerable<CheckResult> results) =>
+    public static List<InventoryLine> Of(IEnumerable<CheckResult> results) => Merge(results.SelectMany(result =>
+        result.Findings.Select(one => one.Addition).OfType<InventoryLine>()
+            .Concat(result.NotTested.SelectMany(item => item.Lines))));
+
+    public static List<InventoryLine> Of(IEnumerable<Untested> items) => Merge(items.SelectMany(item => item.Lines));
+
+    private static List<InventoryLine> Merge(IEnumerable<InventoryLine> lines) =>
     [
-        .. from line in results.SelectMany(result => result.Findings, (_, one) => one.Addition).OfType<InventoryLine>()
+        .. from line in lines
            from name in line.Names
            where LineRules.FindError(line, name) is null
            group line with { Names = [name] } by (line.Topic, name) into rivals

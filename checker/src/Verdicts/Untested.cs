@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
@@ -22,4 +24,7 @@ public sealed record Untested(UntestedReason Reason, string Name, string Why)
     /// The node whose stop resembles a known issue but could not be proven to be one; otherwise null.
     /// </summary>
     internal string? StoppedNode { get; init; }
+
+    /// <summary>For an unknown format, the lines that would describe it in the file of <c>--formats</c>.</summary>
+    internal ImmutableArray<InventoryLine> Lines { get; init; } = [];
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
@@ -21,6 +23,12 @@ internal static class UntestedJson
             json.WriteString("why"u8, item.Why);
             if (item.Issue is not null)
                 json.WriteString("issue"u8, item.Issue);
+            if (!item.Lines.IsEmpty)
+            {
+                json.WritePropertyName("lines"u8);
+                json.WriteRawValue($"[{string.Join(", ", item.Lines)}]");
+            }
+
             json.WriteEndObject();
         }
 
@@ -34,6 +42,9 @@ internal static class UntestedJson
         new(ParseReason(JsonFields.Text(item, "reason")), JsonFields.Text(item, "name"), JsonFields.Text(item, "why"))
         {
             Issue = JsonFields.OptionalText(item, "issue"),
+            Lines = item.TryGetProperty("lines", out var lines)
+                ? [.. InventoryReader.Parse(JsonMarshal.GetRawUtf8Value(lines), file: null)]
+                : [],
         };
 
     private static string Format(UntestedReason reason) => JsonNamingPolicy.KebabCaseLower.ConvertName(reason.ToString());

@@ -22,4 +22,7 @@ public enum UntestedReason
 
     /// <summary>The campaign does not set out to test it. This never affects a verdict.</summary>
     LeftOut,
+
+    /// <summary>The check is off, because the node has data in a format that the suite does not know.</summary>
+    UnknownFormat,
 }

@@ -18,6 +18,7 @@ internal static class UntestedSection
         UntestedReason.Avoided => "would hit a known bug",
         UntestedReason.Quarantined => "hidden by a known bug",
         UntestedReason.LeftOut => "left out on purpose",
+        UntestedReason.UnknownFormat => "unknown format",
         _ => "nothing to check",
     };
 }
