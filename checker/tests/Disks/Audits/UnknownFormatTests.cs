@@ -13,7 +13,8 @@ internal sealed class UnknownFormatTests
         ["proposal framing version 4"] = node => node.Entry(300).Data[0] = 4,
         ["the opcode 08"] = node => node.Entry(55).Data[9] = 8,
         ["encryption entry version 2"] = node => node.Entry(ForgedCluster.StorageCutover).Data[10] = 2,
-        ["transaction metadata version 3"] = node => node.Entry(55).Data[node.Entry(55).Data.AsSpan().IndexOf("!txn|meta|"u8) + 12] = 3,
+        ["transaction metadata version 9"] = node =>
+            node.Entry(55).Data[node.Entry(55).Data.AsSpan().IndexOf("!txn|meta|"u8) + 12] = 9,
         ["version 3 is not"] = node => node.SidecarEdits = node.Name == "n2" ? [("\"version\": 2", "\"version\": 3")] : [],
         ["unknown version byte 33"] = node =>
             node.Extra[$"data/{node.Name}/fsm-snap/0000000000000191.fsm"] = RawBytes.Utf8("EKVTHLC3 and more"),

@@ -13,7 +13,7 @@ internal sealed class PackedFileTests
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();
     private static readonly byte[] Late = "qT5vZ1mW8sRk3LxYb7Nc"u8.ToArray();
 
-    [TestCase("old.zst", "28B52FFD0058510300")]
+    [TestCase("old.zst", "28B52FFD0058550300")]
     [TestCase("old.xz", "FD377A585A000004E6D6")]
     [TestCase("old.lz4", "04224D186440A7000000")]
     [TestCase("old.sz", "FF060000734E61507059000900000102030405060708")]

@@ -74,6 +74,7 @@ public sealed class LoneNodeFaultTests
     [Test]
     public async Task The_stand_in_rotates_at_its_start_with_a_raft_epoch_that_it_does_not_use()
     {
+        _cluster.Adjust = options => options with { Profile = NodeProfile.Upstream };
         await BootstrapAsync();
         _cluster.Adjust = options => options with { Profile = NodeProfile.Upstream, RotatesOnStartup = true };
 

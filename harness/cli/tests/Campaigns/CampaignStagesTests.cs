@@ -46,11 +46,11 @@ internal sealed class CampaignStagesTests
         var order = CreateOrder("nightly") with { Budget = TimeSpan.FromMinutes(30), Jobs = 3, Subjects = [subject] };
         var sorting = order with { LastGood = new(new("process", "/earlier"), TimeSpan.Zero) };
 
-        Assert.That(Reserve(order, "stale-read"), Is.Zero);
-        Assert.That(Reserve(sorting, "cleartext"), Is.Zero);
-        Assert.That(Reserve(sorting, "stale-read", "stale-read"), Is.EqualTo(2));
-        Assert.That(Reserve(sorting, "stale-read", "not-atomic", "left-out", "wrong-order"), Is.EqualTo(6));
-        Assert.That(SortingTime.Reserve(sorting, [Show("stale-read")], hasFailed: true), Is.EqualTo(TimeSpan.Zero));
+        Assert.That(Reserve(order, "unavailable"), Is.Zero);
+        Assert.That(Reserve(sorting, "cleartext", "stale-read"), Is.Zero);
+        Assert.That(Reserve(sorting, "unavailable", "unavailable"), Is.EqualTo(2));
+        Assert.That(Reserve(sorting, "unavailable", "node-died", "not-serving", "data-race"), Is.EqualTo(6));
+        Assert.That(SortingTime.Reserve(sorting, [Show("node-died")], hasFailed: true), Is.EqualTo(TimeSpan.Zero));
 
         static double Reserve(CampaignOrder order, params string[] causes) =>
             SortingTime.Reserve(order, causes.Select(Show), hasFailed: false).TotalMinutes;

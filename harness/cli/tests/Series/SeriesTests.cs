@@ -58,8 +58,8 @@ internal sealed class SeriesTests : IDisposable
 
     [TestCase("write-lost", null, ExpectedResult = true)]
     [TestCase("write-lost", "U-08 link", ExpectedResult = false)]
-    [TestCase("not-atomic", null, ExpectedResult = false)]
-    public bool A_stale_read_is_grave_as_the_effect_of_an_unlisted_lost_write(string root, string? known)
+    [TestCase("not-atomic", null, ExpectedResult = true)]
+    public bool A_stale_read_is_grave_unless_its_cause_is_listed(string root, string? known)
     {
         var stale = Judged(Verdict.Invalid);
         var cause = stale.Causes[0] with { Mechanism = root, Signature = root, Known = known };

@@ -27,7 +27,13 @@ internal sealed class PackingTests
     }
 
     [Test]
-    public void A_truncated_zstd_stream_yields_its_available_bytes() => Assert.That(Unpack(Packing.Zstandard, Zstandard[..^2]), Is.EqualTo(Views.Sixteen[..^1]));
+    public void A_truncated_zstd_stream_yields_its_available_bytes()
+    {
+        using var stream = Packing.Zstandard.Unpack(new MemoryStream(Convert.FromHexString(Zstandard[..^2])))!;
+        var plain = new byte[100];
+
+        Assert.That(plain[..stream.Read(plain)], Is.EqualTo(Views.Bytes(Views.Sixteen[..^1])));
+    }
 
     [Test]
     public void Bzip2_unpacking_stops_at_the_end_of_the_first_stream() => Assert.That(Unpack(Packing.Bzip2, Bzip2 + Bzip2), Is.EqualTo(Views.Sixteen));
