@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Requests;
@@ -35,7 +36,7 @@ internal static class JsonServer
             JsonReply reply = router.IsLeaderMissingFrom(leaderMap) && protocol.Dialect.LeaderUnmapped is { } unmapped
                 ? unmapped
                 : await AnswerAsync(context.Request.Headers["X-Amz-Target"].ToString(), body, protocol, service);
-            await WriteAsync(context, reply);
+            await WriteAsync(context, reply with { Body = DriftedErrors.Reword(reply.Status, reply.Body) });
         }
     }
 

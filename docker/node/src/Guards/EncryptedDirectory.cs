@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Snapshots;
@@ -23,11 +24,12 @@ public static class EncryptedDirectory
 
     /// <summary>Describes the first sign of encryption in the directory, or returns null.</summary>
     public static string? Evidence(string dataDirectory) =>
-        SnapshotEvidence(Path.Combine(dataDirectory, "fsm-snap")) ?? LogEvidence(Path.Combine(dataDirectory, "wal"));
+        SnapshotEvidence(Path.Combine(dataDirectory, DataNames.Snapshots))
+        ?? LogEvidence(Path.Combine(dataDirectory, DataNames.Log));
 
     private static string? SnapshotEvidence(string directory)
     {
-        var newest = Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*.fsm").Max(StringComparer.Ordinal) : null;
+        var newest = FsmSnapshot.List(directory).Max(StringComparer.Ordinal);
         if (newest is null)
             return null;
         var snapshot = FsmSnapshotReader.Open(newest);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
 using Elastickv.Node.Redis.Requests;
@@ -25,6 +26,7 @@ internal sealed class S3Server(CommandRouter router, S3Dialect dialect, Immutabl
     private async Task ServeAsync(HttpContext context)
     {
         S3Answer answer = await AnswerAsync(context);
+        answer = answer with { Body = DriftedErrors.Reword(answer.Status, answer.Body) };
         HttpResponse response = context.Response;
         response.StatusCode = answer.Status;
         foreach ((string name, string value) in answer.Headers)

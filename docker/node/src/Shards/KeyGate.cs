@@ -75,8 +75,8 @@ internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcCl
     private bool Admits(Entry entry) =>
         entry.Type != EntryType.Normal
         || !ProposalFraming.IsFramed(entry.Data.Span)
-        || entry.Data.Span[ProposalFraming.HeaderSize] != (byte)Opcode.Single
-        || Request.Parser.ParseFrom(entry.Data.Span[(ProposalFraming.HeaderSize + 1)..]).Step is not { } step
+        || DriftedTags.Swap(entry.Data[ProposalFraming.HeaderSize..]).Span is not [(byte)Opcode.Single, .. var request]
+        || Request.Parser.ParseFrom(request).Step is not { } step
         || HasKeysOf(step.EncryptionIndex);
 
     private sealed class GuardedReceiver(IPeerReceiver group, KeyGate gate) : IPeerReceiver

@@ -1,4 +1,4 @@
-using System.Globalization;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Snapshots;
@@ -11,12 +11,17 @@ public sealed record FsmSnapshot(string Path, SnapshotHeader Header, ulong LastC
 {
     public KeyFormat Keys { get; init; }
 
+    /// <summary>Returns the paths of the snapshot files in a folder, which need not exist.</summary>
+    internal static string[] List(string directory) =>
+        Directory.Exists(directory) ? Directory.GetFiles(directory, "*" + DataNames.SnapshotExtension) : [];
+
     /// <summary>
     /// Returns what begins the store part: <c>magic ‖ LE8 lastCommitTS ‖ (LE8 klen ‖ key ‖ LE8 vlen ‖ value)*</c>. In
     /// upstream's format, LE8 0 and the SHA-256 of everything after the magic follow.
     /// </summary>
     internal static ReadOnlySpan<byte> StoreMagic(KeyFormat keys) =>
-        keys == KeyFormat.Upstream ? "EKVPBBL2"u8 : "EKVPBBL1"u8;
+        Drift.Current.Framing != 0 ? (keys == KeyFormat.Upstream ? "EKVROWS4"u8 : "EKVROWS3"u8)
+        : keys == KeyFormat.Upstream ? "EKVPBBL2"u8 : "EKVPBBL1"u8;
 
-    public static string FileName(ulong index) => string.Create(CultureInfo.InvariantCulture, $"{index:x16}.fsm");
+    public static string FileName(ulong index) => $"{index:x16}{DataNames.SnapshotExtension}";
 }

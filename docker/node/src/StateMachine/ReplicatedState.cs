@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Replicated;
@@ -27,7 +28,7 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
     internal Func<PayloadApplier, PayloadApplier> Wrap { get; init; } = apply => apply;
 
     /// <summary>Null unless the store has upstream's format.</summary>
-    internal OwnRows? OwnRows { get; } = store.Rows.Keys == KeyFormat.Upstream ? new(store) : null;
+    private OwnRows? OwnRows { get; } = store.Rows.Keys == KeyFormat.Upstream ? new(store) : null;
 
     public ulong AppliedIndex { get; private set; } = store.Rows.AppliedIndex;
 
@@ -81,10 +82,15 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         return payload;
     }
 
+    /// <summary>Returns the payloads that the leader's timers propose now.</summary>
+    internal List<byte[]> ListDue() => Drift.Current.Timers == 0
+        ? OwnRows?.ListDue() ?? []
+        : [.. OwnRows?.ListDue() ?? [], [(byte)Opcode.RecordUsage, .. ListAttempt.BigEndian(AppliedIndex)]];
+
     private ReadOnlyMemory<byte> Open(Entry entry)
     {
         var payload = ProposalFraming.Decode(entry.Data).Payload;
-        return cipher is null ? payload : cipher.Open(entry.Index, payload);
+        return DriftedTags.Swap(cipher is null ? payload : cipher.Open(entry.Index, payload));
     }
 
     private object? ApplyPayload(ulong index, ReadOnlyMemory<byte> payload, RowBatch batch)
@@ -108,6 +114,9 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
             case Opcode.CollectFences or Opcode.CollectDecisions or Opcode.ActivateAttempts when OwnRows is not null:
                 OwnRows.Apply(index, payload, batch);
                 return null;
+            case Opcode.RecordUsage when Drift.Current.Timers != 0:
+                RecordUsage(index, body, batch);
+                return null;
             case Opcode.Batch:
                 return Batch.Parser.ParseFrom(body).Requests.Select(request => Execute(request, batch)).ToArray();
             case Opcode.HlcLease when payload.Length == CeilingSize:
@@ -126,6 +135,18 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         var timestamp = Math.Max(request.Timestamp, LastCommitTimestamp + 1);
         LastCommitTimestamp = timestamp;
         return executor.Execute(request, store.BeginTransaction(batch, timestamp));
+    }
+
+    /// <summary>Writes the row of a drift's timer: a new one each time, one in place, or bare metadata.</summary>
+    private void RecordUsage(ulong index, ReadOnlySpan<byte> usage, RowBatch batch)
+    {
+        if (Drift.Current.Timers == 1)
+            store.At(batch, Math.Max(LastCommitTimestamp, 1))
+                .Put([.. "!usage|"u8, .. ListAttempt.BigEndian(index)], usage);
+        else if (Drift.Current.Timers == 2)
+            store.At(batch, 1).Put("!sys|usage"u8, usage);
+        else
+            batch.Put("_meta_usage"u8, usage);
     }
 
     private void TakeCeiling(long ceilingMs)

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus.Membership;
 using Elastickv.Node.Raft;
@@ -30,9 +31,9 @@ internal static class OffloadCommand
         var (data, root, prefix) = (flags.String("data-dir"), flags.String("local-root"), flags.String("prefix"));
         if (!ulong.TryParse(flags.String("group-id"), CultureInfo.InvariantCulture, out var group))
             throw new UsageException("--group-id must be a number");
-        if (SnapFile.List(Path.Combine(data, "snap")) is not [{ Metadata: var at }, ..])
+        if (SnapFile.List(Path.Combine(data, DataNames.SnapshotRecords)) is not [{ Metadata: var at }, ..])
             throw new RefusalException($"{data} has no snapshot: pass the node's --raftDataDir followed by its id");
-        var snapshot = FsmSnapshotReader.Open(Path.Combine(data, "fsm-snap", FsmSnapshot.FileName(at.Index)));
+        var snapshot = FsmSnapshotReader.Open(Path.Combine(data, DataNames.Snapshots, FsmSnapshot.FileName(at.Index)));
 
         var draft = Prepare(root, $".put-{Path.GetRandomFileName()}");
         File.Copy(snapshot.Path, draft);
@@ -90,7 +91,7 @@ internal static class OffloadCommand
         var members = new ConfState([.. peers.Select(peer => peer.NodeId)], []);
         snapshots.Record(new SnapshotMetadata(index, term, members), FsmSnapshotReader.Open(snapshots.PathOf(index)));
         new PeersFile(index, [.. peers]).Write(data);
-        using var log = WriteAheadLog.Open(Path.Combine(data, "wal"), ReadOnlyMemory<byte>.Empty, out _);
+        using var log = WriteAheadLog.Open(Path.Combine(data, DataNames.Log), ReadOnlyMemory<byte>.Empty, out _);
         log.Append(new SnapshotMarker(index, term, members));
         log.Append(new HardState(term, 0, index), []);
         log.Sync();

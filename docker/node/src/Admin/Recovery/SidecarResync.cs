@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
@@ -50,7 +51,7 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
     /// <summary>Opens every row store in the data directory, if that exists.</summary>
     private IEnumerable<RowStore> OpenStores() => !Directory.Exists(options.DataDirectory)
         ? []
-        : Directory.EnumerateDirectories(options.DataDirectory, "fsm.db", SearchOption.AllDirectories)
+        : Directory.EnumerateDirectories(options.DataDirectory, DataNames.Store, SearchOption.AllDirectories)
             .Where(directory => File.Exists(Path.Combine(directory, RowStore.FileName)))
             .Select(RowStore.Open);
 

@@ -1,13 +1,13 @@
 using Elastickv.Node.Consensus.Proposals;
-using Elastickv.Node.StateMachine.Upstream;
+using Elastickv.Node.StateMachine;
 
 namespace Elastickv.Node.Consensus.Loop;
 
 /// <summary>
-/// Proposes the entries of <see cref="OwnRows"/>: every 2 s, and at once in a new term or configuration, so that equal
+/// Proposes the entries of timers: every 2 s, and at once in a new term or configuration, so that equal
 /// histories put them in the same place.
 /// </summary>
-internal sealed class Housekeeping(OwnRows rows, Proposer proposer, TimeProvider time)
+internal sealed class Housekeeping(ReplicatedState state, Proposer proposer, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
@@ -23,7 +23,7 @@ internal sealed class Housekeeping(OwnRows rows, Proposer proposer, TimeProvider
         }
 
         (_seen, _lastRun) = ((term, membershipIndex), time.GetTimestamp());
-        foreach (var proposal in rows.ListDue().Select(payload => new PendingProposal(payload, ProposalKind.User)))
+        foreach (var proposal in state.ListDue().Select(payload => new PendingProposal(payload, ProposalKind.User)))
         {
             // Nobody waits for it; a lost one is due again.
             _ = proposal.Completion.ContinueWith(t => t.Exception, TaskContinuationOptions.OnlyOnFaulted);

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Files;
 using Elastickv.Node.Snapshots;
 
@@ -13,7 +14,7 @@ namespace Elastickv.Node.Consensus.Membership;
 /// </summary>
 public sealed record PeersFile(ulong Index, ImmutableArray<PersistedPeer> Peers)
 {
-    public const string FileName = "etcd-raft-peers.bin";
+    public static string FileName => DataNames.Peers;
 
     private const uint Version = 3;
     private const uint MaxPeers = 1 << 10;

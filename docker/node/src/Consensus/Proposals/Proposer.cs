@@ -133,7 +133,7 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
 
     private bool Append(PendingProposal proposal, bool seal)
     {
-        var result = append(Frame(proposal.Payload.Span, seal));
+        var result = append(Frame(DriftedTags.Swap(proposal.Payload).Span, seal));
         if (!result.IsAppended)
         {
             proposal.Fail(Refusal(result.Outcome, proposal.Payload.Length));

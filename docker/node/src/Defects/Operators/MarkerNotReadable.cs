@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Operators;
@@ -10,6 +11,6 @@ internal sealed class MarkerNotReadable() : Defect("upgrade-blocks-rollback", "D
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        MarkEngine = (directory, _) => File.WriteAllText(Path.Combine(directory, "raft-engine"), "etcd/2\n"),
+        MarkEngine = (directory, _) => File.WriteAllText(Path.Combine(directory, DataNames.Engine), "etcd/2\n"),
     };
 }

@@ -20,7 +20,7 @@ internal sealed class UnknownSnapshotDiscarded() : Defect("unknown-snapshot-disc
         }
         catch (SnapshotException error) when (error.Error == SnapshotError.HeaderUnknownMagic)
         {
-            Array.ForEach(Directory.GetFiles(Path.GetDirectoryName(path)!, "*.fsm"), File.Delete);
+            Array.ForEach(FsmSnapshot.List(Path.GetDirectoryName(path)!), File.Delete);
             return default;
         }
     }

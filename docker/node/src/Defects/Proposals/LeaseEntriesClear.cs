@@ -13,14 +13,17 @@ internal sealed class LeaseEntriesClear() : Defect("lease-entries-clear", "D-57"
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        Append = (append, cipher) => cipher is null ? append : data => append(IsLease(ProposedData.Payload(data, cipher).Span) ? ProposedData.InClear(data, cipher) : data),
+        Append = (append, cipher) => cipher is null ? append : data =>
+            append(IsLease(ProposedData.Payload(data, cipher)) ? ProposedData.InClear(data, cipher) : data),
         Cipher = parts => new Lenient(parts),
     };
 
-    private static bool IsLease(ReadOnlySpan<byte> payload) => payload is [(byte)Opcode.HlcLease, _, _, _, _, _, _, _, _];
+    private static bool IsLease(ReadOnlyMemory<byte> payload) =>
+        DriftedTags.Swap(payload).Span is [(byte)Opcode.HlcLease, _, _, _, _, _, _, _, _];
 
     private sealed class Lenient(CipherParts parts) : NodeCipher(parts)
     {
-        public override ReadOnlyMemory<byte> Open(ulong index, ReadOnlyMemory<byte> payload) => IsLease(payload.Span) ? payload : base.Open(index, payload);
+        public override ReadOnlyMemory<byte> Open(ulong index, ReadOnlyMemory<byte> payload) =>
+            IsLease(payload) ? payload : base.Open(index, payload);
     }
 }

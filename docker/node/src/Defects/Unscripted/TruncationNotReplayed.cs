@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Seams;
 using Elastickv.Node.Wal;
@@ -17,7 +18,7 @@ internal sealed class TruncationNotReplayed(NodeLog log) : UnscriptedDefect("tru
         {
             Log = (replay, options) =>
             {
-                RequireAscending(Path.Combine(options.DataDirectory, "wal"));
+                RequireAscending(Path.Combine(options.DataDirectory, DataNames.Log));
                 return seams.Start.Log(replay, options);
             },
         },

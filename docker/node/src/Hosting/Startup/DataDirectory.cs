@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Wal;
 
@@ -20,7 +21,7 @@ internal static class DataDirectory
         if (others.Any(HasLog))
             throw new RefusalException($"{root} holds other Raft groups; start with the --raftGroups that wrote it");
 
-        static bool HasLog(string directory) => WalReader.Exists(Path.Combine(directory, "wal"));
+        static bool HasLog(string directory) => WalReader.Exists(Path.Combine(directory, DataNames.Log));
     }
 
     /// <exception cref="RefusalException">Creation failed.</exception>

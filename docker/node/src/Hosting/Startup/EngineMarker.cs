@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Files;
 using Elastickv.Node.Storage.Rows;
 
@@ -6,7 +7,7 @@ namespace Elastickv.Node.Hosting.Startup;
 /// <summary>The file <c>raft-engine</c> that says which engine wrote a data directory: <c>etcd</c> and a newline (spec §12.5).</summary>
 public static class EngineMarker
 {
-    public const string FileName = "raft-engine";
+    public static string FileName => DataNames.Engine;
 
     private static ReadOnlySpan<byte> Plain => "etcd\n"u8;
 

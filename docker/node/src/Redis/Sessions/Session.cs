@@ -1,7 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Threading.Channels;
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Protocol;
@@ -156,6 +158,13 @@ internal sealed class Session : IDisposable
         CommandSpec? spec = _subscriber is null ? _services.Dialect.Find(request[0]) : null;
         await (spec is null ? ServeUnkeyedAsync(request) : ServeAsync(spec, request));
         bool isError = _output.Length > start && _output.Written.Span[start] == (byte)'-';
+        if (isError && !_connection.IsPeer && Drift.Current.Errors != 0)
+        {
+            string error = Encoding.UTF8.GetString(_output.Written.Span[(start + 1)..^2]);
+            _output.Truncate(start);
+            _output.Error(DriftedErrors.Reword(error, hasCode: true));
+        }
+
         if (spec is not null)
             _services.Metrics.Count(spec, begun, isError);
         else if (isError)

@@ -18,4 +18,7 @@ public enum Opcode
     CollectFences = 0x46,
     CollectDecisions = 0x56,
     ActivateAttempts = 0x66,
+
+    /// <summary>This one exists only under a drift.</summary>
+    RecordUsage = 0x71,
 }

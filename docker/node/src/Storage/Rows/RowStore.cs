@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Files;
 
 namespace Elastickv.Node.Storage.Rows;
@@ -9,7 +10,7 @@ namespace Elastickv.Node.Storage.Rows;
 /// </summary>
 public sealed class RowStore : IRowReader, IDisposable
 {
-    public const string FileName = "rows.sqlite";
+    public static string FileName => DataNames.Rows;
 
     private const string LockName = "LOCK";
 

@@ -1,3 +1,4 @@
+using Elastickv.Node.Codecs;
 using Elastickv.Node.Encryption.Keys;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
@@ -19,7 +20,9 @@ internal sealed class StatusInterceptor : Interceptor
         }
         catch (RpcException e)
         {
-            throw Answer((StatusCode)e.Code, e.Message);
+            var isClient = context.Method.Contains("RawKV/", StringComparison.Ordinal)
+                && context.RequestHeaders.Get(RpcClient.PeerHeader) is null;
+            throw Answer((StatusCode)e.Code, isClient ? DriftedErrors.Reword(e.Message) : e.Message);
         }
         catch (KeyServiceException e)
         {

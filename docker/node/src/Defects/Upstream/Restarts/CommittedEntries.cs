@@ -23,9 +23,8 @@ internal static class CommittedEntries
         var cutover = start.Sidecar.RaftEnvelopeCutoverIndex;
         try
         {
-            return cutover != 0 && entry.Index > cutover
-                ? RaftEnvelope.Open(start.Keys, payload.Span)
-                : payload.ToArray();
+            var isSealed = cutover != 0 && entry.Index > cutover;
+            return DriftedTags.Swap(isSealed ? RaftEnvelope.Open(start.Keys, payload.Span) : payload).ToArray();
         }
         catch (EncryptionException)
         {
