@@ -68,8 +68,6 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         _ when first.Finding.Diagnosis is { } diagnosis => diagnosis,
         _ when first.Finding is { Kind: MechanismCatalogue.NotLinearizable, Subject: { } rule } =>
             $"{mechanism.What}: {rule}",
-        [_, var variant] when first.Finding is { Kind: MechanismCatalogue.KeepsFailing, Subject: not null } =>
-            $"a node returned an error that the suite does not know: {variant}",
         [_, var variant] => $"{mechanism.What}: {variant}",
         _ => mechanism.What,
     };

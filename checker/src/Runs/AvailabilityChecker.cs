@@ -61,9 +61,6 @@ internal sealed class AvailabilityChecker(Func<Operation, ClientRequest> request
             account.Entries.FindAll(entry => entry is { Reason: Reason.StarvedMachine, Attempt.HasFailed: true });
         if (!Tolerance.AreIsolated(lawful, account))
             yield return Inconclusive(RunKinds.UnexplainedRequests, lawful, "failed for no known reason");
-        var unlisted = account.Entries.FindAll(entry => entry.Reason == Reason.UnlistedError);
-        if (Tolerance.AreMany(unlisted, account))
-            yield return Inconclusive(RunKinds.UnexplainedRequests, unlisted, "failed during faults with an unlisted error");
         if (Tolerance.AreMany(slow, account))
             yield return Inconclusive(RunKinds.UnexplainedRequests, slow, "took over a second for no known reason");
         if (Tolerance.AreMany(starved, account) || starved.Exists(entry => entry.IsBlocked))

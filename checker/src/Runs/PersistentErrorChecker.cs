@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -11,8 +10,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Checks for errors that a correct node never returns on a healthy cluster, and for nodes that keep reporting that
-/// they are not ready.
+/// Checks for errors that a correct node never returns, such as a failed decryption, and for requests that keep failing
+/// on a healthy cluster because a node is not ready, or with an error that no table knows.
 /// </summary>
 /// <param name="nameOf">Names the request that an invocation sends; null for its function and key.</param>
 internal sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = null) : IChecker
@@ -31,8 +30,8 @@ internal sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = n
         [
             .. unlawful.Concat(account.Ongoing.Where(error => IsInternal(error[0])))
                 .SelectMany(error => FindOutage(error, account) is { } outage
-                    ? Describe(outage, account, isOutage: true)
-                    : Describe(error, account, isOutage: false))
+                    ? Describe(outage, isOutage: true)
+                    : Describe(error, isOutage: false))
                 .DistinctBy(finding => (finding.Variant, finding.Node)),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty
@@ -45,7 +44,7 @@ internal sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = n
     /// Checks whether an error concerns the node's internal state and is not handled by a dedicated checker.
     /// </summary>
     private static bool IsInternal(AccountEntry entry) =>
-        entry.Meaning is null or ErrorMeaning.NotReady or ErrorMeaning.Unavailable
+        (entry.IsUnlisted || entry.Meaning is null or ErrorMeaning.NotReady or ErrorMeaning.Unavailable)
         && entry.Attempt.Completion.Failure != Failure.ForeignReply && !PanicText.IsIn(entry.Error);
 
     /// <summary>
@@ -68,12 +67,8 @@ internal sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = n
             .FirstOrDefault(error => error.Skip(OutageFailures - 1).Any())?.ToList();
     }
 
-    private IEnumerable<Finding> Describe(List<AccountEntry> failures, RequestAccount account, bool isOutage)
+    private IEnumerable<Finding> Describe(List<AccountEntry> failures, bool isOutage)
     {
-        var pattern = !isOutage && failures.TrueForAll(entry => entry.IsUnlisted)
-            ? ErrorPattern.Create(failures.Select(entry => entry.Error))
-            : null;
-        var meaning = pattern is null ? null : $"{account.FitMeaning(failures[0].Signature)}";
         foreach (var node in failures.GroupBy(entry => entry.Attempt.Node, StringComparer.Ordinal))
         {
             var (first, count) = (node.First(), node.Count());
@@ -82,14 +77,14 @@ internal sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = n
                 ? FormattableString.Invariant(
                     $"every write failed from {failures[0].Time / 1e9:0.0} s on; the first error via {node.Key} was")
                 : $"{request} through {node.Key} failed {(count == 1 ? "once" : $"{count} times")}"
-                    + (first.Meaning is null ? ", which no fault explains, with" : " while no fault was active, with");
+                    + (first.Meaning is null || first.IsUnlisted
+                        ? ", which no fault explains, with"
+                        : " while no fault was active, with");
             var kind = isOutage ? RunKinds.WritesKeepFailing : RunKinds.KeepsFailing;
             yield return new Finding(kind, $"{what}: {first.Error}")
             {
                 Node = node.Key,
                 Variant = first.Signature,
-                Subject = pattern,
-                Means = meaning is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(meaning),
                 Operations = [first.Attempt.Completion.Index],
             };
         }

@@ -34,7 +34,7 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>
     /// What the finding is about. For a coverage gap, this is the <see cref="Untested.Name"/> that waives it. For a
-    /// model violation, it is the command and rule. For a possibly reworded error, it is a regular expression.
+    /// model violation, it is the command and rule.
     /// </summary>
     public string? Subject { get; init; }
 
@@ -63,12 +63,6 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>A structured property that known issues can match instead of the message text.</summary>
     internal FindingFact? Fact { get; init; }
-
-    /// <summary>
-    /// For an unrecognized error that may be a reworded known one, the most specific error category consistent with the
-    /// run.
-    /// </summary>
-    internal string? Means { get; init; }
 
     /// <summary>
     /// A more specific title for the cause than the kind provides. Findings with different diagnoses are grouped

@@ -18,8 +18,6 @@ internal static class FindingJson
             json.WriteString("issue"u8, finding.Issue);
         if (finding.Variant is not null)
             json.WriteString("variant"u8, finding.Variant);
-        if (finding.Means is not null)
-            json.WriteString("means"u8, finding.Means);
         if (finding.Diagnosis is not null)
             json.WriteString("diagnosis"u8, finding.Diagnosis);
         JsonFields.WriteTextsIfAny(json, "frames", finding.Frames);
@@ -61,7 +59,6 @@ internal static class FindingJson
         Subject = JsonFields.OptionalText(finding, "subject"),
         Issue = JsonFields.OptionalText(finding, "issue"),
         Variant = JsonFields.OptionalText(finding, "variant"),
-        Means = JsonFields.OptionalText(finding, "means"),
         Diagnosis = JsonFields.OptionalText(finding, "diagnosis"),
         Frames = JsonFields.Texts(finding, "frames"),
         Key = JsonFields.OptionalText(finding, "key"),

@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Error">An example of the most frequent error.</param>
 internal sealed record RequestCount(string Reason, string Detail, int Failed, int Slow, string? Error = null)
 {
-    public const string Unexplained = "unexplained", UnlistedError = "unlisted-error";
+    public const string Unexplained = "unexplained";
 
     /// <summary>Whether this row's failed requests count against the run, unless a known issue explains them.</summary>
-    internal bool IsOpen => Failed > 0 && Reason is Unexplained or UnlistedError or "starved-machine";
+    internal bool IsOpen => Failed > 0 && Reason is Unexplained or "starved-machine";
 }

@@ -15,7 +15,7 @@ internal sealed class ServiceLimitsTests
     [TestCase("read n1 {0} {1}", 19, 1, "")]
     [TestCase("read n1 {0} {1}", 20, 1, "unexplained-requests?")]
     [TestCase("read n1 {0} {1} TimedOut; load 1/0/0 {0} {1}", 20, 0, "starved?")]
-    [TestCase("read n3 {0} {0} ERR new; kill n3 {0} {1}", 20, 1, "unexplained-requests?")]
+    [TestCase("read n3 {0} {0} ERR new; kill n3 {0} {1}", 20, 1, "")]
     public void Failures_without_a_reason_are_counted(string clause, int count, double step, string kinds) =>
         Check(new AvailabilityChecker(ClientRequest.Of), RunScript.Repeat(clause, count, step: step))
             .AssertKinds(kinds);
@@ -39,8 +39,8 @@ internal sealed class ServiceLimitsTests
         result.NotTested.Select(one => $"{one}").Append(string.Join(' ', result.Looked)).AssertSnapshot();
     }
 
-    [TestCase(1, "", "keeps-failing")]
-    [TestCase(9, "", "keeps-failing")]
+    [TestCase(1, "", "")]
+    [TestCase(9, "", "")]
     [TestCase(10, "", "writes-keep-failing")]
     [TestCase(10, "write n2 30", "writes-keep-failing")]
     [TestCase(10, "write n2 10.5", "keeps-failing")]

@@ -237,6 +237,7 @@ internal sealed class Runner
         var rollout = new RolloutDriver(control, calls, _timeline, _phases, time)
         {
             Profile = profile,
+            HasGroups = _setup.Plan.Settings.GroupCount > 1,
             Lifecycle = new LifecycleCalls(cluster, control) { Wrap = _workarounds.AddTo },
         };
         using var captures = new CaptureDriver(faults, cluster, _timeline, time);

@@ -9,9 +9,10 @@ internal sealed record ReadFailure(string Answer, string Error)
 {
     public bool IsTimeout => Answer == StepContext.NoAnswer || ErrorTexts.Classify(Error) == ErrorMeaning.Timeout;
 
-    /// <summary>Whether a correct node can give this error for a while, as during an election.</summary>
+    /// <summary>Whether a correct node may give this error for a while, as during an election.</summary>
     public bool MayPass => !IsTimeout && (LacksLeader
-        || Answer.StartsWith("503 ", StringComparison.Ordinal) || ErrorTexts.Classify(Error) is not null);
+        || Answer.StartsWith("503 ", StringComparison.Ordinal) || ErrorTexts.Classify(Error) is not null
+        || !ErrorTexts.IsAccusing(Error));
 
     /// <summary>Whether the cluster lost its leader meanwhile, which an error such as HTTP 500 does not say.</summary>
     public bool LacksLeader { get; init; }

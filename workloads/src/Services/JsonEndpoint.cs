@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Consistency.Services;
-using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Aws;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -27,11 +26,9 @@ internal sealed class JsonEndpoint(IPEndPoint server, string protocol, TimeSpan 
         CancellationToken cancellationToken) => AwsCall.SendAsync(
         limit,
         async stop => ServiceAnswer.Ok(await PostAsync(request, stop)),
-        error => error is AmazonServiceException refusal
-            && JsonOutcome.Of(error, isRead: false) == OperationType.Fail
-            && isReply(refusal)
-                ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
-                : ServiceAnswer.Failed(JsonOutcome.Of(error, isRead), error),
+        error => error is AmazonServiceException refusal && JsonOutcome.MayBeRefusal(refusal) && isReply(refusal)
+            ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
+            : ServiceAnswer.Failed(JsonOutcome.Of(error, isRead), error),
         cancellationToken);
 
     private async Task<JsonObject> PostAsync(Request request, CancellationToken cancellationToken)

@@ -16,7 +16,8 @@ internal sealed class OutcomeUnknownTests
     [TestCase(Unknown, false, OperationType.Info)]
     [TestCase(Unknown, true, OperationType.Fail)]
     [TestCase("ResourceInUseException", false, OperationType.Fail)]
-    public void Only_that_code_leaves_a_write_open(string code, bool isRead, OperationType expected)
+    [TestCase("CommitInDoubt", false, OperationType.Info)]
+    public void A_code_that_is_no_standard_refusal_leaves_a_write_open(string code, bool isRead, OperationType expected)
     {
         var error = new AmazonServiceException("a text") { StatusCode = HttpStatusCode.Conflict, ErrorCode = code };
 

@@ -43,14 +43,18 @@ internal sealed class DynamoTableTests
         Assert.That(answer.Type, Is.EqualTo(OperationType.Fail), answer.Error);
     }
 
-    [TestCase(400, "The conditional request failed", OperationType.Fail)]
+    [TestCase(400, "The conditional request failed", OperationType.Fail, "ConditionalCheckFailedException")]
+    [TestCase(400, "any words", OperationType.Fail, "TransactionCanceledException")]
+    [TestCase(400, "any words", OperationType.Info, "ValidationException")]
+    [TestCase(409, "any words", OperationType.Info)]
     [TestCase(400, "nothing was done: NOTLEADER leader not found", OperationType.Fail)]
-    [TestCase(400, "NOTLEADER not leader", OperationType.Info)]
+    [TestCase(400, "NOTLEADER not leader", OperationType.Info, "ResourceNotFoundException")]
     [TestCase(500, "Internal error", OperationType.Info)]
     [TestCase(503, "unavailable", OperationType.Info)]
-    public void An_error_response_maps_to_the_expected_write_outcome_and_fails_a_read(int status, string message, OperationType write)
+    public void An_error_response_maps_to_the_expected_write_outcome_and_fails_a_read(
+        int status, string message, OperationType write, string code = "Code")
     {
-        var error = new AmazonDynamoDBException(message, ErrorType.Unknown, "Code", "id", (HttpStatusCode)status);
+        var error = new AmazonDynamoDBException(message, ErrorType.Unknown, code, "id", (HttpStatusCode)status);
 
         Assert.That(JsonOutcome.Of(error, isRead: false), Is.EqualTo(write));
         Assert.That(JsonOutcome.Of(error, isRead: true), Is.EqualTo(OperationType.Fail));

@@ -9,7 +9,8 @@ namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 /// </summary>
 /// <remarks>
 /// Go prepends context to an error, so the meaning is that of the first row that matches the last clause, or the whole
-/// error if its text begins with <c>^</c>. An effect holds wherever in the error its text stands.
+/// error if its text begins with <c>^</c>. An effect holds wherever in the error its text stands. An error
+/// that no row matches counts by its effect alone, so the table need not be complete.
 /// </remarks>
 internal static class ErrorTexts
 {
@@ -25,7 +26,7 @@ internal static class ErrorTexts
     /// <summary>How the reference node's HTTP errors begin if it has not proposed the write.</summary>
     public const string NothingDone = "nothing was done";
 
-    public const string NotLeader = "not leader", Busy = "BUSY ", AcrossGroups = "cross-group snapshot requires";
+    public const string NotLeader = "not leader", Busy = "BUSY ";
     public const string TransferRejected = "transfer was rejected";
 
     private static readonly Row[] Rows =
@@ -39,7 +40,7 @@ internal static class ErrorTexts
             "^ServiceUnavailable: (Service unavailable|server is stopping)",
             "read fence unavailable|server is shutting down",
             "SCAN cursor expired or invalid; restart at 0"),
-        new(ErrorMeaning.Answer, AttemptRefused, $"{AcrossGroups}( .*)?"),
+        new(ErrorMeaning.Answer, AttemptRefused, "cross-group snapshot requires( .*)?"),
         new(
             ErrorMeaning.Conflict,
             Unstated,
@@ -157,6 +158,15 @@ internal static class ErrorTexts
         Array.Exists(Rows, row => row.Effect == Ambiguous && row.Anywhere.IsMatch(error))
             ? Ambiguous
             : Array.Find(Rows, row => row.Effect > Ambiguous && row.Anywhere.IsMatch(error))?.Effect ?? Unstated;
+
+    /// <summary>Checks whether an AWS error code is known to say that a write was not executed.</summary>
+    public static bool IsRefusalCode(string? code) => code is not null && (ErrorWords.Rejection.IsMatch(code)
+        || code is "TransactionCanceledException" or "TransactionConflictException" or "ConditionalRequestConflict");
+
+    /// <summary>
+    /// Checks whether an error says by itself that something is wrong: it rejects the request, or reports damage.
+    /// </summary>
+    public static bool IsAccusing(string error) => ErrorWords.Rejection.IsMatch(error) || StorageErrors.IsDamage(error);
 
     /// <summary>Checks whether an error is elastickv's or Redis's reply to an unknown command.</summary>
     public static bool IsUnknownCommand(string error) =>

@@ -8,10 +8,15 @@ internal static partial class ErrorWords
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const int Timeout = 60_000;
 
-    /// <summary>Matches AWS, gRPC and Redis errors that blame the request rather than the server.</summary>
+    /// <summary>
+    /// Matches the standard codes of AWS, gRPC and Redis that blame the request or claim something about the data.
+    /// </summary>
     [GeneratedRegex(
-        "^(?!Internal|ServiceUnavailable|SlowDown|Throttling|Unknown:|Aborted|FailedPrecondition|ResourceExhausted)"
-            + $@"(?!{ErrorTexts.OutcomeUnknownCode})[A-Z][\w.]*[a-z](: |$)"
+        @"^([\w.]+\.)?(NotFound|NonExistentQueue|(NoSuch|Invalid|Malformed|EntityToo|BucketAlready)\w+|BadDigest"
+            + "|BucketNotEmpty|Queue(DoesNotExist|NameExists|AlreadyExists)"
+            + "|Resource(NotFound|InUse)Exception|MissingParameter|ReceiptHandleIsInvalid|MessageNotInflight"
+            + "|(ConditionalCheckFailed|IdempotentParameterMismatch|UnknownOperation)Exception|PreconditionFailed"
+            + "|AccessDenied(Exception)?|NotImplemented|Unimplemented|UnsupportedOperation)(: |$)"
             + "|^(WRONGTYPE|NOAUTH|ERR (un(supported|known) command|syntax|wrong number|value is not|no such key))",
         Options,
         Timeout)]

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 
 /// <summary>
-/// Recognizes storage and cipher errors by Go package names and keywords. Kills, partitions and elections damage
-/// neither component, so they never excuse these errors.
+/// Recognizes the errors that report damaged data. Kills, partitions and elections damage none, so they never excuse
+/// these errors. The name of the package that returns an error proves nothing.
 /// </summary>
 internal static partial class StorageErrors
 {
@@ -13,7 +13,8 @@ internal static partial class StorageErrors
 
     private const int Timeout = 60_000;
 
-    public static bool IsStorageError(string error) => Store().IsMatch(error) ? !Transient().IsMatch(error) : IsCipherError(error);
+    public static bool IsDamage(string error) =>
+        IsCipherError(error) || (Store().IsMatch(error) && !Transient().IsMatch(error));
 
     /// <summary>
     /// Checks whether an error is a decryption failure or another permanent cipher error, which not even a full disk
@@ -23,13 +24,13 @@ internal static partial class StorageErrors
         DecryptionFailures.Matches(error) || (Cipher().IsMatch(error) && !Transient().IsMatch(error));
 
     [GeneratedRegex(
-        @"\b(store|encryption|fsmwire|snappy|zstd|proto): |\b(pebble|sqlite|sst|sstable|mvcc|sidecar|checksum|crc)\b"
-            + @"|\b(corrupt|malformed|unmarshal|decompress)|\binvalid [\w ]*(length|header)|\b(list|stream) meta\b",
+        @"\b(fsmwire|snappy|zstd|proto): |\b(checksum|crc)\b|\b(corrupt|malformed|unmarshal|decompress)"
+            + @"|\binvalid [\w ]*(length|header)|pebble/table: |\b(list|stream) meta\b",
         Options,
         Timeout)]
     private static partial Regex Store();
 
-    [GeneratedRegex(@"\b(cipher|crypto/|nonce|keystore|key_id|(dek|aes|gcm)\b|encrypted value)", Options, Timeout)]
+    [GeneratedRegex(@"\b(cipher: |crypto/|nonce size|gcm\b|encrypted value)", Options, Timeout)]
     private static partial Regex Cipher();
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>A failed or slow request, with the cause attributed to it.</summary>
 /// <param name="Meaning">
-/// The error's category; null if it is not a recognized legitimate error. Slowness counts as a timeout.
+/// The error's category; null if a correct node never gives it. Slowness counts as a timeout.
 /// </param>
 /// <param name="Detail">Which fault, step, refusal or known issue, for a person.</param>
 internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reason Reason, string Detail)
@@ -25,19 +25,12 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
     /// <summary>Whether only a known issue explains the request.</summary>
     public bool NeedsIssue { get; init; }
 
-    /// <summary>Whether the error is unrecognized but may be a legitimate one with new wording.</summary>
-    public bool IsUnlisted => Meaning is null && IsAboutCluster(Attempt.Completion);
+    /// <summary>Whether no table knows the error, so that <c>Meaning</c> comes from the circumstances.</summary>
+    public bool IsUnlisted { get; init; }
 
     public long Time => Attempt.Completion.Time;
 
     public string Error => Attempt.Completion.Error ?? "";
 
     public string Signature => field ??= ErrorSignature.Of(ErrorTexts.Unwrap(Error));
-
-    /// <summary>
-    /// Checks whether a node's error concerns availability, rather than a rejected request, a decryption failure or a
-    /// panic.
-    /// </summary>
-    public static bool IsAboutCluster(Operation failed) => failed is { Failure: Failure.NodeError, Error: { } error }
-        && !ErrorWords.Rejection.IsMatch(error) && !DecryptionFailures.Matches(error) && !PanicText.IsIn(error);
 }

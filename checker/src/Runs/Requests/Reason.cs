@@ -4,10 +4,6 @@ namespace Elastickv.Jepsen.Checker.Runs.Requests;
 internal enum Reason
 {
     Unexplained,
-
-    /// <summary>A fault or an election affected the request, but its error is not listed as expected.</summary>
-    UnlistedError,
-
     KnownIssue,
     StarvedMachine,
     Fault,

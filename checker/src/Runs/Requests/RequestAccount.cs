@@ -15,24 +15,14 @@ internal sealed class RequestAccount
     /// <summary>The latency from which a successful request counts as slow, in nanoseconds.</summary>
     private const long SlowTime = 1_000_000_000;
 
-    /// <summary>The error categories that <c>FitMeaning</c> tries, the most restrictive first.</summary>
-    private static readonly ErrorMeaning[] Limited =
-    [
-        ErrorMeaning.NoLeader, ErrorMeaning.NotReady, ErrorMeaning.Conflict, ErrorMeaning.MemberMissing,
-        ErrorMeaning.Busy, ErrorMeaning.Timeout,
-    ];
-
-    private readonly ReasonFinder _reasons;
-    private readonly Lock _lock = new();
-
     private RequestAccount(RunRecord run, Func<Operation, ClientRequest> requestOf)
     {
         Attempts = Attempt.Pair(run.History, requestOf);
         Traffic = new Traffic(Attempts);
         Disturbances = Requests.Disturbances.Find(run, Attempts);
-        _reasons = new ReasonFinder(run, Traffic, Disturbances, new Rejections(run, Attempts));
+        var reasons = new ReasonFinder(run, Traffic, Disturbances, new Rejections(run, Attempts));
         var troubled = Attempts.FindAll(one => one.HasFailed || one.Latency >= SlowTime);
-        Entries = Blockages.Mark(troubled.ConvertAll(_reasons.Explain), this, run);
+        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), this, run);
         Unexplained = Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: true });
         if (!Tolerance.AreMany(Unexplained.FindAll(entry => entry.WaitedForCpu), this))
             Unexplained.RemoveAll(entry => entry is { WaitedForCpu: true, IsBlocked: false });
@@ -46,6 +36,11 @@ internal sealed class RequestAccount
                 .Where(same => same[0].Signature == blockedWith || Tolerance.ArePersistent(same, this) || PersistsWithKnownIssues(same)
                     || (!hasGroups && RecursWhileHealthy(same))),
         ];
+
+        // An unlisted error may have other words each time.
+        var varied = Unexplained.FindAll(entry => entry.IsUnlisted);
+        if (!Ongoing.Exists(same => same[0].IsUnlisted) && Tolerance.ArePersistent(varied, this))
+            Ongoing.Add(varied);
     }
 
     /// <summary>All requests, in completion order.</summary>
@@ -88,30 +83,10 @@ internal sealed class RequestAccount
         return new TimeIntervals([.. gaps, (busyUntil, long.MaxValue)]);
     }
 
-    /// <summary>
-    /// Suggests a category for an unrecognized error. Among categories that would let the run pass, picks the one
-    /// explaining the most failures. Defaults to <c>Answer</c>.
-    /// </summary>
-    public ErrorMeaning FitMeaning(string signature)
-    {
-        var failures = Entries.Where(one => one.IsUnlisted && one.Signature == signature).Select(one => one.Attempt)
-            .ToList();
-        lock (_lock)
-        {
-            return (
-                from meaning in Limited
-                let left = _reasons.ExplainAs(failures, meaning).FindAll(one => one.Reason == Reason.Unexplained)
-                where !Tolerance.ArePersistent(left, this) && Tolerance.AreIsolated(left, this)
-                orderby left.Count
-                select meaning).FirstOrDefault(ErrorMeaning.Answer);
-        }
-    }
-
     public ImmutableArray<RequestCount> Tabulate() =>
     [
         .. from entry in Entries
-           let unlisted = entry.Reason == Reason.UnlistedError ? entry.Signature : null
-           group entry by (entry.Reason, entry.Detail, unlisted) into row
+           group entry by (entry.Reason, entry.Detail) into row
            let errors = row.Where(entry => entry.Attempt.HasFailed).Select(entry => entry.Error).ToList()
            orderby row.Key.Reason, errors.Count descending
            select new RequestCount(
@@ -137,7 +112,8 @@ internal sealed class RequestAccount
     /// Checks whether an "unavailable" error recurs on a healthy cluster. To rule out an unnoticed outage, the error
     /// must arrive quickly, between successful writes in the same second, with no other cluster errors.
     /// </summary>
-    private bool RecursWhileHealthy(List<AccountEntry> same) => same[0].Meaning == ErrorMeaning.Unavailable
+    private bool RecursWhileHealthy(List<AccountEntry> same) =>
+        same[0] is { Meaning: ErrorMeaning.Unavailable, IsUnlisted: false }
         && Tolerance.CountBursts(same.Where(IsAmidSuccesses)) > 1;
 
     private bool IsAmidSuccesses(AccountEntry entry)

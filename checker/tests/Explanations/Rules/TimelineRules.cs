@@ -41,7 +41,7 @@ internal static class TimelineRules
                 .Calls(4, 10, "n3", "write", "barrier is shut").Calls(10, 16, "n3", "write", "ceiling expired").Run,
             new PersistentErrorChecker()),
         Row("lawful-error", new LawfulErrorExplanation("no primary", ErrorMeaning.Answer),
-            proof => new RunSketch().Calls(4, 5, "n3", "write", proof ? "no primary" : "no disk").Run,
+            proof => new RunSketch().Calls(4, 10, "n3", "read", proof ? "no primary" : "no disk").Run,
             new PersistentErrorChecker()),
         Row("panic",
             new NodeDownExplanation

@@ -77,12 +77,18 @@ internal sealed class ReasonFinderTests
     [TestCase("ClosedWhileIdle", "pause n1 2 3", "connection from before a fault")]
     [TestCase($"pebble: {Full}", "disk-full n2 19 22", "disk-full")]
     [TestCase($"pebble: {Full}", "disk-full n1 19 22", "disk-full")]
-    [TestCase($"pebble: {Full}", "disk-full n3 19 22", "not a lawful error")]
+    [TestCase($"pebble: {Full}", "disk-full n3 19 22", "nothing provoked it")]
     [TestCase($"pebble: {Full}", "disk-full n3 19 22; LeaderElected n3 20", "disk-full")]
     [TestCase("cipher: invalid nonce", "disk-full n2 19 22", "not a lawful error")]
     [TestCase("ERR it broke", "exit n2 20 20 ERR it broke", "the node halted")]
-    [TestCase("ERR it broke", "exit n3 19 19 ERR it broke", "not a lawful error")]
-    [TestCase("ERR it broke", "exit n3 21 21 another error", "not a lawful error")]
+    [TestCase("ERR it broke", "exit n3 19 19 ERR it broke", "nothing provoked it")]
+    [TestCase("ERR it broke", "exit n3 21 21 another error", "nothing provoked it")]
+    [TestCase("ERR new words", "write:k n1 20", "conflict with another write")]
+    [TestCase("ERR new words", "write:k n1 20 20 ERR new words", "nothing provoked it")]
+    [TestCase("ERR new words", "step cutover 5 20", "cutover")]
+    [TestCase("RetryLater: new words", "kill n2 19 22", "kill")]
+    [TestCase("encryption: new words for dek 3", "kill n2 19 22", "kill")]
+    [TestCase("ERR new words", "load 1/0/0 0 30", "others took the CPU")]
     [TestCase("WrongReply", "damage n2 5", "damaged disk")]
     [TestCase("WrongReply", "damage n2 5; replace n3 6", "damaged disk")]
     [TestCase("WrongReply", "damage n2 5; replace n2 20", "a wrong reply")]
@@ -104,7 +110,7 @@ internal sealed class ReasonFinderTests
     [TestCase("read n2 20 20 ERR unknown command x; read n1 1; upgrade n3 2 3", ExpectedResult = "an answer")]
     public string Some_failures_are_explained_by_the_request_alone(string request) => Explain(request, "").Detail;
 
-    [TestCase(1023, ExpectedResult = "not a lawful error")]
+    [TestCase(1023, ExpectedResult = "nothing provoked it")]
     [TestCase(1024, ExpectedResult = "an answer")]
     public string A_scan_is_truncated_only_after_many_writes(int writes) =>
         Explain("read:k n2 20 20 delta scan truncated", RunScript.Repeat("write:k n1 1", writes)).Detail;

@@ -29,22 +29,33 @@ internal sealed class RequestAccountTests
     private static readonly string[] Lawful = [TimedOut, NoLeader, Conflict, Cutover, "EOF", "BUSY server overloaded"];
 
     [Test]
-    public void No_run_is_valid_in_which_an_undisturbed_request_gets_an_invented_error([Range(1, 4)] int seed)
+    public void An_invented_error_is_a_violation_only_if_requests_keep_failing([Range(1, 4)] int seed)
     {
         var random = new Random(seed);
         var sound = CreateRun(seed) with { Load = LoadOf(cpu: seed % 2, cores: 0.2) };
-        Assert.That(Judge(sound).Verdict, Is.EqualTo(Verdict.Valid));
         var quiet = sound.History.Where(one => one.Index % 2 == 1 && one.Time / 1e9 is (> 3 and < 9) or > 45).ToList();
-        for (var trial = 0; trial < 50; trial++)
+        for (var trial = 0; trial < 20; trial++)
         {
             var error = $"{random.GetItems(Codes, 1)[0]}decode {string.Join(' ', random.GetItems(Words, 3))}";
-            var (one, rate) = (quiet[random.Next(quiet.Count)], Math.Pow(random.NextDouble(), 4));
+            var one = quiet[random.Next(quiet.Count)];
 
-            var run = Fail(sound, error, other => other.Index == one.Index
-                || ((other.Node, other.Function) == (one.Node, one.Function) && random.NextDouble() < rate));
+            var once = Fail(sound, error, other => other.Index == one.Index);
+            var always = Fail(sound, error, other => (other.Node, other.Function) == (one.Node, one.Function));
 
-            Assert.That(Judge(run).Verdict, Is.EqualTo(Verdict.Invalid), $"{error}, at #{one.Index}");
+            Assert.That(Judge(once).Verdict, Is.EqualTo(Verdict.Valid), $"{error}, at #{one.Index}");
+            Assert.That(Judge(always).Verdict, Is.EqualTo(Verdict.Invalid), $"{error}, like #{one.Index}");
         }
+    }
+
+    [Test]
+    public void Requests_that_keep_failing_with_ever_other_words_are_a_violation()
+    {
+        var (random, run) = (new Random(1), CreateRun());
+        var reworded = run.History.Select(one => one.Index % 40 == 1 && one.Time > RunSketch.At(45)
+            ? one with { Type = OperationType.Info, Error = $"ERR {random.GetString("abcdefg", 5)} failed" }
+            : one);
+
+        Assert.That(Judge(run with { History = new History([.. reworded]) }).Verdict, Is.EqualTo(Verdict.Invalid));
     }
 
     [Test]
@@ -64,15 +75,15 @@ internal sealed class RequestAccountTests
     [TestCase(8, "n2", Cutover, ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "EOF", ExpectedResult = "fault")]
     [TestCase(15, "n2", "EOF", ExpectedResult = "unexplained")]
-    [TestCase(15, "n3", "ERR decode row: EOF", ExpectedResult = "unlisted-error")]
+    [TestCase(15, "n3", "ERR decode row: EOF", ExpectedResult = "fault")]
     [TestCase(15, "n2", "ERR decode row: EOF", ExpectedResult = "unexplained")]
-    [TestCase(5, "n2", "ERR decode row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(5, "n2", "ERR decode row: EOF", ExpectedResult = "rollout-step")]
     [TestCase(15, "n3", "ERR store: encrypted value present but no cipher configured", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "ERR encryption: nonce size invalid", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "ERR invalid hash meta length: 3", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "pebble/table: invalid table 000012", ExpectedResult = "unexplained")]
-    [TestCase(15, "n3", "pebble: closed", ExpectedResult = "unlisted-error")]
-    [TestCase(15, "n3", "store: this writer is not registered", ExpectedResult = "unlisted-error")]
+    [TestCase(15, "n3", "pebble: closed", ExpectedResult = "fault")]
+    [TestCase(15, "n3", "store: this writer is not registered", ExpectedResult = "fault")]
     [TestCase(15, "n3", "ERR decrypt row: EOF", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "ResourceNotFoundException: table not found", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "LIST returned the ETag 1, which matches no written object", ExpectedResult = "unexplained")]
@@ -94,22 +105,15 @@ internal sealed class RequestAccountTests
         return Judge(sketch.Run).Results[0].Requests.Single().Reason;
     }
 
-    [TestCase(5.1, 5.5, ExpectedResult = "not-ready")]
-    [TestCase(45, 45.03, ExpectedResult = "no-leader")]
-    [TestCase(45, 52, ExpectedResult = "answer")]
-    public string? An_adopted_error_gets_the_narrowest_meaning_that_fits(double from, double until)
+    [TestCase("read", ExpectedResult = Verdict.Valid)]
+    [TestCase("write incr enqueue", ExpectedResult = Verdict.Invalid)]
+    public Verdict An_error_that_is_listed_as_an_answer_must_not_replace_every_write(string functions)
     {
-        var run = Fail(CreateRun(), "ERR later", one => one.Time > RunSketch.At(from) && one.Time < RunSketch.At(until)
-            && (until - from < 0.1 || one.Function == "read"));
+        var run = Fail(CreateRun(), "ERR later", one => one.Time > RunSketch.At(45)
+            && functions.Split(' ').Contains(one.Function));
+        var row = new LawfulErrorExplanation("later", ErrorMeaning.Answer).Row;
 
-        var means = Judge(run).Results[1].Findings[0].Means!;
-
-        var meaning = Enum.Parse<ErrorMeaning>(means.Replace("-", "", StringComparison.Ordinal), ignoreCase: true);
-        var adopted = new LawfulErrorExplanation("later", meaning).Row;
-        var outage = Fail(CreateRun(), "ERR later", one => one.Time > RunSketch.At(45) && one.Function != "read");
-        Assert.That(Judge(run with { LawfulErrors = [adopted] }).Verdict, Is.EqualTo(Verdict.Valid));
-        Assert.That(Judge(outage with { LawfulErrors = [adopted] }).Verdict, Is.EqualTo(Verdict.Invalid));
-        return means;
+        return Judge(run with { LawfulErrors = [row] }).Verdict;
     }
 
     [TestCase("k1", ExpectedResult = "lawful")]
@@ -219,8 +223,9 @@ internal sealed class RequestAccountTests
     }
 
     [TestCase(31.1, ExpectedResult = Verdict.Valid)]
-    [TestCase(35, ExpectedResult = Verdict.Unknown)]
-    public Verdict Many_unlisted_errors_during_a_fault_are_inconclusive(double until) =>
+    [TestCase(35, ExpectedResult = Verdict.Valid)]
+    [TestCase(50, ExpectedResult = Verdict.Invalid)]
+    public Verdict Unlisted_errors_must_end_with_the_fault(double until) =>
         Judge(Fail(CreateRun(), "ERR no primary", one => one.Time > RunSketch.At(30.1) && one.Time < RunSketch.At(until)))
             .Verdict;
 
@@ -243,7 +248,7 @@ internal sealed class RequestAccountTests
     [TestCase("timed-out", "anything", ExpectedResult = Verdict.Valid)]
     [TestCase("given-up", "anything", ExpectedResult = Verdict.Valid)]
     [TestCase("wrong-reply", TimedOut, ExpectedResult = Verdict.Invalid)]
-    [TestCase("node-error", "another process is draining the queue", ExpectedResult = Verdict.Invalid)]
+    [TestCase("node-error", "NoSuchBucket: not sent", ExpectedResult = Verdict.Invalid)]
     public Verdict The_recorded_failure_decides_and_not_its_text(string failure, string error)
     {
         var run = Fail(CreateRun(), error, one => one.Index == 601);

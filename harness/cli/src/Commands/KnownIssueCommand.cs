@@ -36,10 +36,9 @@ internal static class KnownIssueCommand
             HelpName = "list",
         };
         var shipped = new Option<bool>("--shipped") { Description = $"Prints the list '{KnownIssueFile.Shipped}'." };
-        var asBug = new Option<bool>("--as-bug")
-        {
-            Description = "Drafts an error that the suite does not know as a bug, and not as a harmless rewording.",
-        };
+
+        // Scripts may still pass it. Every draft is of a bug.
+        var asBug = new Option<bool>("--as-bug") { Hidden = true };
         var fixes = new Option<string[]>("--fixed")
         {
             Description = $"Marks these bugs as fixed in {ProjectFile.Name}, so that campaigns fail if one comes back.",
@@ -66,15 +65,12 @@ internal static class KnownIssueCommand
                 return ExitCode.Valid;
             }
 
-            var session = new DraftSession(faults, Drafts.ReadLists(parsed.GetValue(lists) ?? [], file), error)
-            {
-                ErrorsAreBugs = parsed.GetValue(asBug),
-            };
+            var session = new DraftSession(faults, Drafts.ReadLists(parsed.GetValue(lists) ?? [], file), error);
             AddRuns(session, paths.Length > 0 ? paths : [RunArgument.Latest], faults);
             var isAccepted = session.Verify(cancel);
             output.Write(file is null
                 ? KnownIssueAppender.Append(null, session.Entries).Text
-                : Describe(Drafts.AddTo(file, session.Entries), file, session.HasBugs));
+                : Describe(Drafts.AddTo(file, session.Entries), file));
             return isAccepted ? ExitCode.Valid : ExitCode.Unknown;
         }
     }
@@ -88,13 +84,9 @@ internal static class KnownIssueCommand
         return ExitCode.Valid;
     }
 
-    private static string Describe(IReadOnlyList<string> added, string file, bool hasBugs)
-    {
-        var next = hasBugs ? " Give each the id and link of its bug report." : "";
-        return ErrorLine.Of(added.Count == 0
-            ? $"There is nothing new to add to {file}."
-            : $"Added {string.Join(", ", added)} to {file}.{next}") + "\n";
-    }
+    private static string Describe(IReadOnlyList<string> added, string file) => ErrorLine.Of(added.Count == 0
+        ? $"There is nothing new to add to {file}."
+        : $"Added {string.Join(", ", added)} to {file}. Give each the id and link of its bug report.") + "\n";
 
     /// <summary>
     /// Drafts known issues from the invalid runs, and throws if none is invalid. Other runs are skipped, since a race

@@ -1,10 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -15,26 +12,6 @@ internal static class LawfulEntry
 {
     private const string Kind = "lawful-error";
     private const int IdDigits = 8;
-
-    private static readonly JsonSerializerOptions Readable =
-        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
-    /// <summary>
-    /// Suggests a known-issue entry that declares an unrecognized error harmless. Returns null unless the cause is new
-    /// and consists only of that error.
-    /// </summary>
-    public static string? Suggest(Cause cause) =>
-        cause is { Known: null, Consequences.IsEmpty: true, First.Kind: MechanismCatalogue.KeepsFailing }
-        && cause.First.Subject is { } pattern
-            ? $$"""{"kind": "{{Kind}}", "error": {{Quote(pattern)}}, "means": {{Quote(cause.First.Means ?? "answer")}}}"""
-            : null;
-
-    /// <summary>
-    /// Returns the suggested entry and an instruction, or no lines. Do not wrap them, so that they can be copied.
-    /// </summary>
-    public static IEnumerable<string> Advise(Cause cause) => Suggest(cause) is { } entry
-        ? [$"If the error is harmless, add this entry to {KnownIssueFile.Name}:", entry]
-        : [];
 
     public static bool Is(KnownIssue issue) =>
         issue is { Explanations.IsEmpty: false, Avoid: null, Lacks.IsEmpty: true }
@@ -58,8 +35,6 @@ internal static class LawfulEntry
             entry["link"] ??= "";
         }
     }
-
-    private static string Quote(string text) => JsonSerializer.Serialize(text, Readable);
 
     private static JsonObject TakeExplanation(JsonObject entry)
     {

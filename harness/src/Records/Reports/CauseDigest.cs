@@ -23,7 +23,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
     public List<string> Headline() => Wrap(label, Title, 1);
 
     /// <summary>Formats the cause's title, location, preceding event and evidence.</summary>
-    public List<string> Brief() => [.. Wrap(label, Title, 2), .. Circumstances(1), .. Proof(3), .. Advice];
+    public List<string> Brief() => [.. Wrap(label, Title, 2), .. Circumstances(1), .. Proof(3)];
 
     public List<string> Full() =>
     [
@@ -37,10 +37,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
             .SelectMany(stack => Field("stack", $"{stack.Title}: {string.Join(" < ", stack.Frames)}", 2)),
         .. Field("serving", string.Join("; ", cause.InFlight), 1),
         .. Field("led to", string.Join(", ", cause.Consequences), 1),
-        .. Advice,
     ];
-
-    private IEnumerable<string> Advice => LawfulEntry.Advise(cause).Select(line => $"  {line}");
 
     private string Title => cause.Known is { } known
         ? $"[known issue {IssueReference.Parse(known, run.KnownIssues).Id}] {cause.What}"

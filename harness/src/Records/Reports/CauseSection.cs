@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
@@ -55,8 +54,6 @@ internal static class CauseSection
             yield return $"not accepted, because the known issue does not list these consequences: {string.Join(", ", cause.NotAccepted)}";
         if (cause.Signature is { } signature)
             yield return $"signature: {signature}";
-        foreach (var line in LawfulEntry.Advise(cause))
-            yield return line;
     }
 
     private static string Known(Cause cause) => cause.Known is { } issue ? $"; known: {issue}" : "";

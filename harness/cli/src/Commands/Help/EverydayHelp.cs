@@ -18,7 +18,7 @@ internal static class EverydayHelp
             ["doctor"] = [],
             ["explain"] = [],
             ["shrink"] = ["--budget", "--cause", "--save-scenario"],
-            ["known-issue"] = ["--add-to", "--as-bug", "--fixed"],
+            ["known-issue"] = ["--add-to", "--fixed"],
             ["approve"] = ["--looser", "--rejected", "--approved-changes"],
             ["judge"] = ["--known-issues", "--accept-known", "--drop-known", "--verbose"],
         };

@@ -30,11 +30,6 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
     private readonly List<JsonObject> _lives = [];
     private readonly List<(string Folder, ImmutableArray<KnownIssue> Known)> _runs = [];
 
-    /// <summary>Whether an unrecognized error reply is drafted as a bug instead of a harmless error.</summary>
-    public bool ErrorsAreBugs { get; init; }
-
-    public bool HasBugs => !Entries.Select(ConfigFile.Bind<KnownIssue>).All(LawfulEntry.Is);
-
     public List<JsonObject> Entries =>
         [.. _drafts.Entries.Where(one => !one.IsTooGeneral).Select(one => one.Entry), .. _lives];
 
@@ -60,9 +55,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         verdict = RemoveLeftOut(verdict);
         if (NewCauses.OfRun(verdict).Causes.IsEmpty)
             return;
-        _drafts.Add(run, verdict, ErrorsAreBugs);
-        foreach (var cause in verdict.Causes.Where(cause => !ErrorsAreBugs && LawfulEntry.Suggest(cause) is not null))
-            Report($"Taking the error \"{cause.First.Variant}\" as harmless. If it is a bug, use --as-bug instead.");
+        _drafts.Add(run, verdict);
         var known = listed
             .UnionBy(
                 KnownIssueLists.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
@@ -121,7 +114,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
             var drafted = verdict.Causes.Where(cause => drafts.Any(issue => IsAttributedTo(cause, issue)));
             foreach (var line in isValid ? [] : DraftAdvice.ExplainUndecided(run, outcome, drafted))
                 Report(line);
-            if (_runs.Count == 1 && HasBugs)
+            if (_runs.Count == 1)
                 Report(DraftAdvice.MoreRuns);
             return true;
         }

@@ -19,11 +19,8 @@ internal sealed class DraftedList
     /// <summary>Maps each finding signature to the first entry that included it.</summary>
     private readonly Dictionary<string, string?> _entryOf = new(StringComparer.Ordinal);
 
-    private readonly SortedSet<string> _lawful = new(StringComparer.Ordinal);
-
     public List<(JsonObject Entry, bool IsTooGeneral)> Entries =>
     [
-        .. _lawful.Select(lawful => (Complete(lawful), false)),
         .. from one in _seen
            group one by one.Entry into same
            let entry = KnownIssueDraft.Create(
@@ -35,18 +32,12 @@ internal sealed class DraftedList
                KnownIssueDraft.IsTooGeneral(ConfigFile.Bind<KnownIssue>(entry), same.First().Occurrence.Cause)),
     ];
 
-    public void Add(StoredRun run, RunVerdict verdict, bool errorsAreBugs = false)
+    public void Add(StoredRun run, RunVerdict verdict)
     {
         // Draft from the new causes only. Known bugs' findings raise an entry's limit only when it is widened.
         verdict = NewCauses.OfRun(verdict);
         foreach (var cause in verdict.Causes)
         {
-            if (!errorsAreBugs && LawfulEntry.Suggest(cause) is { } lawful)
-            {
-                _lawful.Add(lawful);
-                continue;
-            }
-
             var entry = CauseIdentity.Of(cause).Appearance;
             foreach (var part in cause.Parts)
                 _entryOf.TryAdd(part.Signature, entry);
@@ -90,13 +81,6 @@ internal sealed class DraftedList
             part.From is null && cause.Parts.Any(other => other.Signature == part.Signature && other.From is not null),
         _ => false,
     };
-
-    private static JsonObject Complete(string lawful)
-    {
-        var entry = JsonNode.Parse(lawful)!.AsObject();
-        LawfulEntry.CompleteAll(entry);
-        return entry;
-    }
 
     private bool IsNamed(CausePart part) => _seen.SelectMany(one => one.Occurrence.Cause.Parts)
         .Any(other => other.Signature == part.Signature && other.Checker == part.Checker);

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -58,14 +57,6 @@ internal static class NextStep
         }
 
         var run = cause.Quickest.Entry.Folder ?? "RUN";
-        if (LawfulEntry.Suggest(cause.Cause) is not null)
-        {
-            return new(
-                "A node returns an error that the suite does not know. If it is a bug, fix it. If it is harmless, "
-                    + "such as an old error in new words, accept it and commit the file:",
-                ShellWords.Join(["elastickv-jepsen", "known-issue", run, "--add-to", KnownIssueFile.Name]));
-        }
-
         if (cause.Compared is not null)
             return new("Fix your change: the base does better in the same test. To see the finding again:", replay);
         if (!cause.Cause.Unfixed.IsEmpty)
