@@ -34,9 +34,11 @@ internal sealed class KeyRing : IDisposable
 
     public IReadOnlyCollection<KnownKey> Keys => _keys.Values;
 
+    /// <summary>Every key, also the further ones of an id about which sidecars disagree.</summary>
+    public IEnumerable<KnownKey> All => _keys.Values.Concat(_others);
+
     /// <summary>A string that is equal for key rings with the same keys, for use as a cache key.</summary>
-    internal string Identity =>
-        string.Join(' ', _keys.Values.Concat(_others).Select(key => $"{key.Id}:{key.Purpose}:{key.Fingerprint}"));
+    internal string Identity => string.Join(' ', All.Select(key => $"{key.Id}:{key.Purpose}:{key.Fingerprint}"));
 
     public KnownKey? Find(uint id) => _keys.GetValueOrDefault(id);
 
@@ -98,7 +100,7 @@ internal sealed class KeyRing : IDisposable
 
     public void Dispose()
     {
-        foreach (var key in _keys.Values.Concat(_others))
+        foreach (var key in All)
             key.Cipher.Dispose();
     }
 }

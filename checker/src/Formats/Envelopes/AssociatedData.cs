@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 /// <summary>Builds the AES-GCM associated data (AAD) of envelopes.</summary>
 internal static class AssociatedData
 {
-    private const byte RaftPurpose = (byte)'R';
+    public const byte RaftPurpose = (byte)'R';
 
     /// <summary>
     /// Builds a storage envelope's AAD (spec §2.4): version ‖ flag ‖ BE4 key id ‖ stored nine-byte row header ‖ row

@@ -11,8 +11,8 @@ internal readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
 {
     public const int Overhead = 34;
     public const int TagSize = 16;
-    private const int PrefixSize = 6;
-    private const int CiphertextOffset = PrefixSize + Nonce.Size;
+    public const int PrefixSize = 6;
+    public const int CiphertextOffset = PrefixSize + Nonce.Size;
 
     /// <summary>Envelope version 1, the only one that raft envelopes use.</summary>
     public const byte KnownVersion = 1;

@@ -36,14 +36,15 @@ internal sealed class LogFile(DiskFile file)
     /// <summary>The end offset of the last chunk read.</summary>
     public long End { get; private set; }
 
+    /// <summary>Checks whether a file begins with a chunk whose checksum is right.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static bool IsLog(DiskFile file) => ReadFirstChunk(file) is not null;
+
     /// <summary>Returns a file's log number from its first chunk, or else from its name.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static ulong? NumberOf(DiskFile file)
     {
-        using var opened = new RandomAccessFile(file);
-        if (opened.TryRead(0, Math.Min(BlockSize, opened.Length), out var block)
-            && LogChunk.TryParse(block, out var chunk)
-            && chunk.LogNumber is { } number)
+        if (ReadFirstChunk(file)?.LogNumber is { } number)
             return number;
         return ulong.TryParse(Path.GetFileNameWithoutExtension(file.Name), CultureInfo.InvariantCulture, out var named) ? named : null;
     }
@@ -98,6 +99,13 @@ internal sealed class LogFile(DiskFile file)
                 Damage.Add((offset, "a batch is malformed"));
             yield return operations;
         }
+    }
+
+    private static LogChunk? ReadFirstChunk(DiskFile file)
+    {
+        using var opened = new RandomAccessFile(file);
+        return opened.TryRead(0, Math.Min(BlockSize, opened.Length), out var block)
+            && LogChunk.TryParse(block, out var chunk) ? chunk : null;
     }
 
     /// <summary>

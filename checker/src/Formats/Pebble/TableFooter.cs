@@ -32,6 +32,29 @@ internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, Blo
     public static bool IsTable(RandomAccessFile file) =>
         file.TryRead(file.Length - MagicSize, MagicSize, out var magic) && IsMagic(magic);
 
+    /// <summary>
+    /// Finds the tables inside a file whose magic number is among the first bytes of a window. The metaindex is a
+    /// table's last block, so its handle tells where the table begins.
+    /// </summary>
+    public static List<(long Start, DiskFile Table)> FindTables(
+        DiskFile file, ReadOnlySpan<byte> window, int count, long offset)
+    {
+        var tables = new List<(long, DiskFile)>();
+        for (var at = 0; window[at..].IndexOf(PebbleMagic) is >= 0 and var skipped && at + skipped < count;)
+        {
+            at += skipped + MagicSize;
+            using var head = new RandomAccessFile(Cut(file, 0, offset + at));
+            var size = Read(head) is { IsKnown: true } footer ? footer.MetaIndex.End + footer.Size : long.MaxValue;
+            if (size <= head.Length && size < file.Length)
+                tables.Add((head.Length - size, Cut(file, head.Length - size, size)));
+        }
+
+        return tables;
+
+        static DiskFile Cut(DiskFile file, long start, long size) =>
+            new(file.Path, size, () => new WindowStream(file.Open(), start, size));
+    }
+
     public static TableFooter? Read(RandomAccessFile file)
     {
         const int Tail = MagicSize + sizeof(uint);
