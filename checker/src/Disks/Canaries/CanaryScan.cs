@@ -16,6 +16,7 @@ internal sealed class CanaryScan
     private readonly NeedleIndex _index;
     private readonly PartSearch _parts;
     private readonly KeyNumbers _numbers;
+    private readonly TraceSearch _traces;
     private readonly UnpackBudget _budget = new();
     private readonly ConcurrentQueue<(DiskImage Image, string File, string Reason)> _unreadable = [];
 
@@ -28,6 +29,7 @@ internal sealed class CanaryScan
         _index = shared.Index;
         _parts = new PartSearch(values, value => Markers.Markers[value] is { IsControl: false, IsQuoted: false });
         _numbers = new KeyNumbers(Markers.Markers);
+        _traces = new TraceSearch(Markers.Markers, _parts, _index, VisibleText.Texts(run));
         Rewritten = new RewrittenCaptures(run);
         var visible = VisibleText.Find(_index, Markers.Markers.Length, run).Or(shared.Ambiguous);
         Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible)
@@ -73,7 +75,7 @@ internal sealed class CanaryScan
 
     private (SegmentScanner Segments, LayerScanner Layers) NewWorker()
     {
-        var layers = new LayerScanner(_index, _parts, Tally, _budget) { Numbers = _numbers };
+        var layers = new LayerScanner(_index, _parts, Tally, _budget) { Numbers = _numbers, Traces = _traces };
         return (new SegmentScanner(Tally, layers), layers);
     }
 

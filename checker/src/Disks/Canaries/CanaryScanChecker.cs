@@ -96,7 +96,9 @@ internal sealed class CanaryScanChecker : IConcurrentChecker
         var wrapping = string.Join(" inside ", new[] { leak.Marker.Spelling, leak.Layer?.ToString() }.OfType<string>());
         var encoding = wrapping.Length > 0 ? $", as {wrapping}," : "";
         var where = DescribePlace(origin) + (leak.Reversed ? ", reversed" : "");
-        var part = leak.Part is { } found ? $"{found.Length} of the {leak.Marker.Value.Length} bytes of " : "";
+        var part = leak.Part is { } found
+            ? $"{found.Trace ?? $"{found.Length} of the {leak.Marker.Value.Length} bytes of"} "
+            : "";
         var (kind, message) = leak.Marker.Canary is { } canary
             ? (ExposureKinds.CanaryLeak,
                 $"{part}a value of key {canary.Key}, written in {canary.Phase}, is in cleartext{encoding} in {where}, "

@@ -82,7 +82,7 @@ internal sealed class ScanTally(
             return;
         var sighting = new Sighting(origin, markers[part.Value], Reversed: false, layer);
         lock (_lock)
-            LeaksOf(origin, rank).Add(markers.Count + part.Value, sighting with { Part = (part.Start, part.Length) });
+            LeaksOf(origin, rank).Add(markers.Count + part.Value, sighting with { Part = part });
     }
 
     /// <summary>Counts the distinct canaries of a phase found in a location, across all images.</summary>

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
+using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
@@ -7,8 +8,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// <param name="Layer">The enclosing encoding, or null for raw bytes.</param>
 internal sealed record Sighting(Origin Origin, Marker Marker, bool Reversed, Layer? Layer)
 {
-    /// <summary>The byte range of the marker that matched, or null for a full match.</summary>
-    public (int Start, int Length)? Part { get; init; }
+    /// <summary>The part or trace of the marker that matched, or null for a full match.</summary>
+    public PartMatch? Part { get; init; }
 
     /// <summary>
     /// The sort key for reporting. Matches found by decoding escapes come last, because they may repeat a raw match

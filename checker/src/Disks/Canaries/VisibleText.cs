@@ -46,7 +46,7 @@ internal static class VisibleText
     /// <summary>
     /// Lists the text that is never encrypted: user keys with their storage prefix, format strings and node names.
     /// </summary>
-    private static IEnumerable<byte[]> Texts(RunRecord run)
+    public static IEnumerable<byte[]> Texts(RunRecord run)
     {
         foreach (var key in run.Canaries.Select(canary => canary.Key).Distinct(StringComparer.Ordinal))
             yield return StringValue.EncodeKey(Encoding.UTF8.GetBytes(key));

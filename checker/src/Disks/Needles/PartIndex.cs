@@ -55,6 +55,15 @@ internal sealed class PartIndex
     public static long Entries(IReadOnlyList<ReadOnlyMemory<byte>> values, IEnumerable<int> members) =>
         members.Sum(value => (long)Math.Max(0, values[value].Length - GramSize + 1));
 
+    /// <summary>Checks whether most 8-byte substrings at the start of an indexed value are indexed only once.</summary>
+    public bool IsUnique(ReadOnlySpan<byte> value)
+    {
+        var (grams, shared) = (Math.Min(value.Length, NeedleIndex.MaximumNeedle) - GramSize + 1, 0);
+        for (var offset = 0; offset < grams; offset++)
+            shared += _table.IsCrowded(Hash(BinaryPrimitives.ReadUInt64LittleEndian(value[offset..])), 2) ? 1 : 0;
+        return shared * 4 < grams;
+    }
+
     /// <summary>Finds fragments of the indexed values, ignoring complete occurrences.</summary>
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {

@@ -19,15 +19,25 @@ internal sealed class PartSearch
 
     public PartSearch(IReadOnlyList<ReadOnlyMemory<byte>> values, Func<int, bool> isWanted)
     {
+        Values = values;
         var members = Enumerable.Range(0, values.Count).Where(value => isWanted(value) && RandomnessHeuristic.LooksRandom(values[value].Span)).ToList();
         if (PartIndex.Entries(values, members) > MostEntries)
             return;
-        Count = members.Count;
+        Members = members;
         _texts = IndexOf(values, members.FindAll(value => IsText(values[value])));
         _others = IndexOf(values, members.FindAll(value => !IsText(values[value])));
     }
 
-    public int Count { get; }
+    public IReadOnlyList<ReadOnlyMemory<byte>> Values { get; }
+
+    /// <summary>The indexes of the values that are searched for, in order.</summary>
+    public List<int> Members { get; } = [];
+
+    public int Count => Members.Count;
+
+    /// <summary>Checks whether a value is searched for, and resembles no other that is.</summary>
+    public bool IsUnique(int value) =>
+        Members.BinarySearch(value) >= 0 && (IsText(Values[value]) ? _texts : _others)!.IsUnique(Values[value].Span);
 
     /// <summary>Searches for fragments of both binary and text values.</summary>
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> matches)

@@ -35,6 +35,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
 
     public KeyNumbers? Numbers { get; init; }
 
+    public TraceSearch? Traces { get; init; }
+
     private bool IsAtLimit => _depth >= Layer.MaximumDepth
         && _depth - Math.Min(Layer.FreeHalvings, _names.Take(_depth).Count(Layer.HalvesRuns)) >= Layer.MaximumDepth;
 
@@ -53,6 +55,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             parts.SearchOutsideRuns(text, _found);
         AddParts(0, layer: null);
         Descend(text, seen);
+        SearchTraces(text);
     }
 
     /// <summary>
@@ -183,6 +186,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             AddParts(0, CurrentLayer());
         if (descend)
             Descend(view, text?.Seen ?? 0);
+        SearchTraces(view);
         _depth--;
         _runOffset = outer;
     }
@@ -207,6 +211,14 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         }
 
         _found.Clear();
+    }
+
+    private void SearchTraces(ReadOnlySpan<byte> text)
+    {
+        if (_origin.File.Length <= PartSearch.LongestFile)
+            Traces?.Search(text, _found);
+        if (_found.Count > 0)
+            AddParts(0, _depth == 0 ? null : CurrentLayer());
     }
 
     /// <summary>Moves the pending partial matches to the tally.</summary>

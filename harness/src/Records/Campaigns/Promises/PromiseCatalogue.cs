@@ -25,6 +25,7 @@ internal static class PromiseCatalogue
         "The write counter stops before it overflows (D-133), and keys rotate after 90 days: no run lasts that long.",
         "Keys that a node makes are unpredictable: not visible from outside.",
         "No metric reveals the sizes of values (D-38): this needs a review of the metrics.",
+        "No unkeyed digest of a value is on a disk: only the SHA-256 of a value or of a stored string is searched for.",
         "The snapshots' folder is synced after a rename: power losses use ext4, where any later sync can commit it.",
         "A file system that cannot sync a directory is refused (D-83): the suite has no such file system.",
         "The KEK is removed from the environment (D-100): the suite does not read a node's memory.",
