@@ -29,6 +29,7 @@ internal static class PromiseDefects
         new SnapshotCutoverUnchecked(),
         new LoggedCutoverUnchecked(),
         new CollidingIdUnchecked(),
+        new CollidingMembersUnchecked(),
         new UnknownSnapshotDiscarded(),
         new SecondKekIgnored(),
         new RefusalExitsZero(),

@@ -29,7 +29,6 @@ internal static class UpstreamNodeDefects
         new RestoreRefused(),
         new CapableWithoutFlag(),
         new HaltingCallsProposed(),
-        new CollidingMembersUnchecked(),
         new CopyStoresNothing(),
         new IndexKeysClear(),
     ];
@@ -66,6 +65,7 @@ internal static class UpstreamNodeDefects
         new StoreRebuiltWithoutWrites(),
         new IndexZeroUnchecked(),
         new UnregisteredLeader(),
+        new CollidingMemberOmitted(),
         new IndexReadLate(),
     ];
 }
