@@ -21,10 +21,10 @@ internal static class DriftedRows
         return body.ToArray();
     }
 
-    public static void Scan<TVisitor>(Stream stream, KeyFormat keys, ref TVisitor visitor)
+    public static void Scan<TVisitor>(byte[] body, KeyFormat keys, ref TVisitor visitor)
         where TVisitor : IRowVisitor, allows ref struct
     {
-        using var reader = new BinaryReader(Wrap(stream, CompressionMode.Decompress));
+        using var reader = new BinaryReader(Wrap(new MemoryStream(body), CompressionMode.Decompress));
         while (Read() is [_, ..] key && visitor.Visit(keys.Decode(key), Read()))
         {
         }
