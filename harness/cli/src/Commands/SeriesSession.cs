@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -101,16 +102,31 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
     private async Task<Verdict> CompareAsync(SeriesRequest series, BaseBuild against)
     {
         var began = TimeProvider.System.GetTimestamp();
-        var (first, policy) = (await LaunchAsync(series.Runs[0]), series.Runs[0].KnownIssues.Policy);
-        if (series.Runs.Count == 1 && first.Verdict.Verdict != Verdict.Invalid)
-            return policy.Decide(first.Verdict).Verdict;
-
-        _output.WriteLine();
-        var group = new ComparisonGroup(shares: 1);
+        var first = await LaunchAsync(series.Runs[0]);
         var seconds = TimeProvider.System.GetElapsedTime(began).TotalSeconds;
-        var runs = group.Begin(RunSample.Of(first, policy), seconds, series.Runs.Count, series.Sought);
         signals.OnSignal = _ => _output.WriteLine(SeriesText.Stopping);
         using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, series.Runs[0].Store, _output, signals.Stop);
+        var verdict = series.Runs.Count == 1 && first.Verdict.Verdict != Verdict.Invalid
+            ? series.Runs[0].KnownIssues.Policy.Decide(first.Verdict).Verdict
+            : await CompareCausesAsync(series, against, (first, seconds), queue);
+        if (verdict == Verdict.Invalid)
+            return verdict;
+        var sight = await new BaseSurvey(against, faults, queue, _output)
+            .AskAsync([(series.Runs[0], first.Verdict)], series.Waivers, signals.Stop);
+        if (sight.FindBlinded([(first.Verdict, first.Folder.Root)], series.Waivers) is not { } blinded)
+            return verdict;
+        await JobSummary.AppendAsync($"\n## Against the base: unknown\n\n{blinded.Text}\n", _output);
+        Print(["", .. blinded.ListDetails(), .. blinded.Next!.Lines, $"UNKNOWN: {blinded.Text}"]);
+        return Verdict.Unknown;
+    }
+
+    private async Task<Verdict> CompareCausesAsync(
+        SeriesRequest series, BaseBuild against, (JudgedRun Run, double Seconds) made, WorkQueue queue)
+    {
+        _output.WriteLine();
+        var ((first, seconds), policy) = (made, series.Runs[0].KnownIssues.Policy);
+        var group = new ComparisonGroup(shares: 1);
+        var runs = group.Begin(RunSample.Of(first, policy), seconds, series.Runs.Count, series.Sought);
         using var comparer = new BuildComparer(against, faults, queue, _output, signals.Stop)
         {
             // Two clusters cannot share fixed ports.

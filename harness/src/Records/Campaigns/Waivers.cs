@@ -8,6 +8,10 @@ internal sealed record Waivers(ImmutableSortedSet<string> Names)
 {
     public static Waivers None { get; } = new([]);
 
+    /// <param name="lists">Comma-separated names.</param>
+    public static Waivers Parse(IEnumerable<string> lists) => new([.. string.Join(',', lists)
+        .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)]);
+
     /// <summary>
     /// Checks whether a name is waived. Waiving <c>rewrite-values</c> also covers <c>slow-rewrite</c>.
     /// </summary>

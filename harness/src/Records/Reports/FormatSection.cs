@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
@@ -16,6 +18,10 @@ internal static class FormatSection
 
     public static List<string> Lines(RunVerdict verdict) =>
         SuggestedLines.Of(verdict.Results.IsDefault ? [] : verdict.Results).ConvertAll(line => $"{line},");
+
+    public static Advice Advise(string run) => new(
+        "The disks hold a format that the suite does not know. If it is intended, describe it and commit the file:",
+        ShellWords.Join([OwnCommand.Name, "formats", run, "--add-to", FileName]));
 
     /// <summary>
     /// Lists the user's format entries that change how bytes are decoded. A wrong one can cause any finding.

@@ -34,7 +34,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly Option<string> _store = new("--store") { Description = "Folder of all runs and campaigns.", DefaultValueFactory = _ => StoreLocation.Default };
     private readonly Option<string[]> _allowSkip = new("--allow-skip")
     {
-        Description = "Comma-separated faults, workloads or rollout steps that may stay untested. Without it, a gate that skips anything is unknown.",
+        Description = "Comma-separated faults, workloads, rollout steps or checks that may stay untested. Without it, "
+            + "a gate that skips anything is unknown, and so is a change that blinds a check.",
     };
 
     private readonly Option<int?> _jobs = new("--jobs")
@@ -140,7 +141,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                     NeedsEveryRun = definition.NeedsEveryRun,
                     FillsBudget = definition.OffersChoice,
                     Skipped = skipped,
-                    Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
+                    Waivers = Waivers.Parse([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
                     KnownIssues = known.Bugs.RemoveAll(issue => !subjects.Any(one => issue.IsExpectedOf(one.Node))),
                     AcceptsKnown = known.Accepts,
                     RequiredPromises = required,
@@ -184,9 +185,6 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         };
         return _scenarios.AddTo(source, parsed, kind.IsSeeded ? parsed.GetValue(_seed) ?? Today() : 1);
     }
-
-    private static Waivers ReadWaivers(IEnumerable<string> lists) =>
-        new([.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))]);
 
     private CampaignKind ReadKind(ParseResult parsed)
     {

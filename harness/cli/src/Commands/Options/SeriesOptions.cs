@@ -2,6 +2,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
@@ -23,7 +24,12 @@ internal sealed class SeriesOptions(RepeatOption repeat)
             + "[default: the first new cause of the run whose plan is replayed, otherwise any]",
     };
 
-    public IEnumerable<Option> All => [.. _against.All, _bisect, _cause];
+    private readonly Option<string[]> _allowSkip = new("--allow-skip")
+    {
+        Description = "Comma-separated checks that a new format may switch off, although they are on with --against.",
+    };
+
+    public IEnumerable<Option> All => [.. _against.All, _allowSkip, _bisect, _cause];
 
     public bool Bisects(ParseResult parsed) => parsed.GetValue(_bisect);
 
@@ -34,6 +40,7 @@ internal sealed class SeriesOptions(RepeatOption repeat)
         var series = new SeriesRequest(runs)
         {
             Against = _against.Read(parsed, [first.Driver.Driver], repeats: runs.Count > 1),
+            Waivers = Waivers.Parse(parsed.GetValue(_allowSkip) ?? []),
             HasFixedLength = parsed.GetResult(repeat.Option) is { Implicit: false },
         };
         if (Bisects(parsed) && series.Against is not null)

@@ -66,6 +66,7 @@ internal static class CampaignSession
         signals.OnSignal = again => output.WriteLine(again ? "Aborting." : Stopping);
 
         StageResults.DeleteStale(folder.Root, comparesAnswers: stages.Exists(stage => stage is AnswersStage));
+        BaseSight.Write(folder.Root, (order.Against ?? order.LastGood) is null ? null : BaseSight.Unasked);
         if (order.Against is null)
             ComparisonFile.WriteAll(folder.Root, []);
 

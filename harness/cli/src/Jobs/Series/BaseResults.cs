@@ -84,6 +84,7 @@ internal sealed class BaseResults(string key)
             settings.NodeArgs,
             settings.NodeEnv,
             settings.Features,
+            Formats = Inventory.Current.Additions.Select(line => $"{line}"),
             request.KnownIssues.Accepts,
             request.KnownIssues.Issues,
             Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()

@@ -54,6 +54,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             }
         }
 
+        await BaseSurvey.RunAsync(against, faults, context);
         var passing = shown.RemoveAll(one => !order.Kind.IsAboutChange || NeedsBase(one.Attempt, result));
         var bugs = await ChooseBugsAsync(context.Stop.IsCancellationRequested ? [] : passing, context);
         shown = shown.RemoveAll(one => passing.Contains(one) && !bugs.Contains(one.Id));

@@ -40,6 +40,8 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
     public async Task RunAsync(StageContext context)
     {
         _result.Write(context.Folder.Root);
+        if (order.Against is null)
+            await BaseSurvey.RunAsync(lastGood, faults, context);
         var open = SortingTime.ListQuestions(context.Runs.Outcomes);
         if (open.Count == 0 || context.Stop.IsCancellationRequested)
             return;

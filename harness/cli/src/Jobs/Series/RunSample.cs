@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -20,6 +21,9 @@ internal sealed record RunSample(
     public string? Folder { get; init; }
 
     public string? LastingDoubt { get; init; }
+
+    /// <summary>The names of the checks that an unknown format has switched off.</summary>
+    public ImmutableArray<string> ChecksOff { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Whether this sample came from the base build's result cache.</summary>
     internal bool IsStored { get; init; }
@@ -45,6 +49,7 @@ internal sealed record RunSample(
             milestones.Reached)
         {
             LastingDoubt = ifShared.LastingDoubt?.Message,
+            ChecksOff = [.. BaseSight.ListOff(verdict).Select(item => item.Name)],
         };
 
         Symptom Measure(FindingCount count)

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
@@ -8,6 +9,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Series;
 internal sealed record SeriesRequest(IReadOnlyList<RolloutRequest> Runs)
 {
     public BaseBuild? Against { get; init; }
+
+    public Waivers Waivers { get; init; } = Waivers.None;
 
     /// <summary>The cause that is looked for; null if there is no particular one.</summary>
     public SoughtCause? Sought { get; init; }

@@ -55,6 +55,7 @@ internal static class GapText
         UntestedReason.Avoided => "avoided",
         UntestedReason.Quarantined => "quarantined",
         UntestedReason.LeftOut => "left out",
+        UntestedReason.UnknownFormat => "unknown format",
         _ => "not applicable",
     };
 }

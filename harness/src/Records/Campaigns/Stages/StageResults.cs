@@ -16,6 +16,7 @@ internal static class StageResults
         folder => CostReport.Read(folder) is { } cost ? new CostResult(cost) : null,
         RequestFilesResult.Read,
         LastGoodResult.Read,
+        BaseSight.Read,
         SkippedStages.Read,
         OverdueStages.Read,
     ];

@@ -5,8 +5,10 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests.Plans;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Merging;
 
@@ -53,6 +55,17 @@ internal sealed class CampaignMergeTests : IDisposable
         var summary = MarkdownSummary.Of(Merge());
 
         Assert.That(summary, Does.Match($"Run [^ ]+ in shard {shard}").And.Not.Contain(_folder.Path));
+    }
+
+    [TestCase("rows:store", ExpectedResult = Verdict.Valid)]
+    [TestCase("known:log", ExpectedResult = Verdict.Unknown)]
+    public Verdict A_check_may_be_off_if_any_shard_saw_it_off_on_the_base(string offOnBase)
+    {
+        var blind = Valid("a") with { Judgement = BaseSightTests.CreateBlind("rows:store") };
+        BaseSight.Write(Store("1/2", blind).Root, BaseSight.Unasked);
+        BaseSight.Write(Store("2/2", Valid("b")).Root, new([offOnBase], []));
+
+        return Merge().Verdict;
     }
 
     [Test]

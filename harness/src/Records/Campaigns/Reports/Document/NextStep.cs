@@ -34,13 +34,7 @@ internal static class NextStep
     public static Advice? Choose(CampaignOutcome run)
     {
         if (run is { Judgement: { } verdict, Entry.Folder: { } folder } && FormatSection.Lines(verdict) is not [])
-        {
-            return new(
-                "The disks hold a format that the suite does not know. If it is intended, describe it and commit "
-                    + "the file:",
-                ShellWords.Join(["elastickv-jepsen", "formats", folder, "--add-to", FormatSection.FileName]));
-        }
-
+            return FormatSection.Advise(folder);
         return UnknownReason.FindAll(run.Outcome) is [var first, ..] ? new(first.Next, run.Run.Command) : null;
     }
 
