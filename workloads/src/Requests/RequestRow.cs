@@ -13,13 +13,16 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// </param>
 internal sealed record RequestRow(RequestTable Table, string Text, List<List<Request>> Sides)
 {
+    /// <summary>The fields of the patterns that stand for no reply.</summary>
+    public const string NoAnswer = "no-answer", Exit = "exit";
+
     public string Protocol => Table.Protocol;
 
     /// <summary>The patterns of acceptable replies; empty if any success is acceptable.</summary>
     public List<string> Right { get; init; } = [];
 
-    /// <summary>The pattern of the reply that shows the bug, or null.</summary>
-    public string? Wrong { get; init; }
+    /// <summary>The patterns of the replies that show the bug.</summary>
+    public List<string> Wrong { get; init; } = [];
 
     public bool MayFail { get; init; }
 
@@ -29,7 +32,7 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
     public bool HalfCloses => Sides[0][0].HalfCloses;
 
     public string Expected => Right is [] or ["{}"]
-        ? $"any {(Wrong is null ? "" : "other ")}answer{(MayFail ? "" : " that is no error")}"
+        ? $"any {(Wrong is [] ? "" : "other ")}answer{(MayFail ? "" : " that is no error")}"
         : string.Join(" or ", Right);
 
     public static string Fill(string text, string space) =>
@@ -53,7 +56,7 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
             Sides = sides,
             Text = isSame ? Text : RowWriter.Format(Protocol, sides),
             Right = Right.ConvertAll(draw.FillPattern),
-            Wrong = Wrong is null ? null : draw.FillPattern(Wrong),
+            Wrong = Wrong.ConvertAll(draw.FillPattern),
         };
     }
 
@@ -63,26 +66,32 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
     /// </summary>
     public Verdict Check(JsonNode? reply, string space)
     {
-        if (Wrong is not null && Matches(Wrong))
+        if (IsWrong(reply, space))
             return Verdict.Invalid;
-        if (Right.Exists(Matches))
+        if (Right.Exists(pattern => Matches(pattern, reply, space)))
             return Verdict.Valid;
         if (!ReplyPattern.HasError(reply))
             return Right.Count == 0 ? Verdict.Valid : Verdict.Invalid;
         var isLostRace = Sides.Count > 1 && reply!.AsArray().All(ReplyPattern.HasError);
         return MayFail && Right.Count == 0 && !isLostRace ? Verdict.Valid : Verdict.Unknown;
-
-        bool Matches(string pattern) => IsExact
-            ? JsonNode.DeepEquals(ParsePattern(pattern, Placeholders.ShownNamespace), reply)
-            : ReplyPattern.Matches(ParsePattern(pattern, space), reply);
     }
 
-    /// <summary>
-    /// Checks whether a missing reply's reason matches the <c>no-answer</c> pattern that identifies the bug.
-    /// </summary>
-    public bool IsWrongLoss(string reason) =>
-        Wrong is not null && ReplyJson.Parse(Wrong) is JsonObject wrong && wrong["no-answer"] is { } text
-        && reason.Contains($"{text}", StringComparison.Ordinal);
+    /// <summary>Checks whether the row names this reply as the bug's.</summary>
+    public bool IsWrong(JsonNode? reply, string space) => Wrong.Exists(pattern => Matches(pattern, reply, space));
+
+    /// <summary>Checks whether the row names this reason for a missing reply as the bug's.</summary>
+    public bool IsWrongLoss(string reason) => NamesText(NoAnswer, reason);
+
+    /// <summary>Checks whether the row names this error of a node that has exited as the bug's.</summary>
+    public bool IsWrongExit(string error) => NamesText(Exit, error);
+
+    private bool NamesText(string name, string text) => Wrong.Exists(pattern =>
+        (ReplyJson.Parse(pattern) as JsonObject)?[name] is { } part
+        && text.Contains($"{part}", StringComparison.Ordinal));
+
+    private bool Matches(string pattern, JsonNode? reply, string space) => IsExact
+        ? JsonNode.DeepEquals(ParsePattern(pattern, Placeholders.ShownNamespace), reply)
+        : ReplyPattern.Matches(ParsePattern(pattern, space), reply);
 
     private static JsonNode? ParsePattern(string pattern, string space) =>
         ReplyJson.Parse(Placeholders.Fill(new Request("", pattern), space, (_, _) => null).Arguments);

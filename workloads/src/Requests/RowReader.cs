@@ -108,7 +108,7 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
         var row = new RequestRow(table, parts[0], ParseRace(parts[0]))
         {
             Right = right,
-            Wrong = replies is [_, var wrong] ? ParsePattern(wrong) : null,
+            Wrong = replies is [_, var wrong] ? Split(wrong, "or").ConvertAll(ParsePattern) : [],
             MayFail = hasTilde || mayFail,
             IsExact = isExact,
         };

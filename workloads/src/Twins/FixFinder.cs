@@ -39,8 +39,8 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
     /// acceptable. Used for errors that no model covers.
     /// </summary>
     private static bool NamesRefusal(RequestRow row, Suspect suspect) =>
-        suspect.Expected.IsError && Names(row, suspect.Actual.Sent.Operation) && row.Wrong is not null
-        && row.Check(suspect.Expected.Raw, Placeholders.ShownNamespace) == Verdict.Invalid
+        suspect.Expected.IsError && Names(row, suspect.Actual.Sent.Operation)
+        && row.IsWrong(suspect.Expected.Raw, Placeholders.ShownNamespace)
         && ((suspect.Opinion.IsPlausible && suspect.Actual.IsSuccess)
             || row.Check(suspect.Actual.Raw, Placeholders.ShownNamespace) == Verdict.Valid);
 

@@ -53,22 +53,22 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
     /// Returns the model's first violation, or null. Ignores the violation if the request file expects one exact reply,
     /// or gives no expected reply for a non-Redis request.
     /// </summary>
-    public string? FindViolation()
+    public Finding? FindViolation()
     {
         if (Check(_history.Count) is null)
             return null;
-        var (row, message) = _rows.Select(one => (one.Row, Check(one.End))).First(one => one.Item2 is not null);
+        var (row, finding) = _rows.Select(one => (one.Row, Check(one.End))).First(one => one.Item2 is not null);
         return row.Right switch
         {
             [var only] when !only.Contains("{}", StringComparison.Ordinal) => null,
 
             // An AWS reply has many fields that the row may have good reason to ignore.
             [] when row.Protocol != RequestTable.Redis => null,
-            _ => message,
+            _ => finding,
         };
     }
 
-    private string? Check(int count)
+    private Finding? Check(int count)
     {
         if (count == 0 || HistoryModelCatalogue.Find(_protocol!) is not { } model)
             return null;
@@ -77,7 +77,7 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
             check.Add(operation);
         var result = check.Decide(SearchLimits.Default, CancellationToken.None).Result;
         return result.Findings.FirstOrDefault(finding => result.Verdict == Verdict.Invalid && !finding.IsDoubt
-            && !otherBugs.Contains(Signatures.Join(finding.Kind, finding.Variant)))?.Message;
+            && !otherBugs.Contains(Signatures.Join(finding.Kind, finding.Variant)));
     }
 
     private void Record(int process, OperationType type, Exchange call, TimeSpan time) => _history.Add(new()

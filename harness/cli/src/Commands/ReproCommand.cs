@@ -25,7 +25,7 @@ internal sealed class ReproCommand
 {
     private const string Summary = "Provoke a known bug alone, stop at the first proof, and name the Go function to "
         + "look at. It uses the shipped list unless you name lists. "
-        + "Exit codes: 1 it is still there, 0 it was provoked often enough and is gone, 2 neither.";
+        + "Exit codes: 1 it is still there, 0 it was provoked often enough and is gone, 2 it did not show.";
 
     private static readonly string[] Unused = ["--keep", "--verbose", "--archive", "--upgrade-from"];
 
@@ -57,7 +57,7 @@ internal sealed class ReproCommand
 
     private readonly Option<bool> _bisect = new("--bisect")
     {
-        Description = "For git bisect run: exits with 125 if the build does not start or the bug is not provoked.",
+        Description = "For git bisect run: exits with 125 if the build does not start or the bug did not show.",
     };
 
     private readonly Option<int?> _repeat = new("--repeat")
@@ -213,6 +213,7 @@ internal sealed class ReproCommand
         {
             Repeat = parsed.GetValue(_repeat),
             IsInProof = old is not null,
+            IsRegressionTest = parsed.GetValue(_fixed),
         };
         var session = new ReproSession(build, output, queue.End)
         {

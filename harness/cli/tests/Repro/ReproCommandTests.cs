@@ -113,7 +113,7 @@ internal sealed class ReproCommandTests
     }
 
     [TestCase("\"fixed\":\"abc123\",", "not tested", ExpectedResult = 0)]
-    [TestCase("", "not provoked", ExpectedResult = 2)]
+    [TestCase("", "did not show", ExpectedResult = 2)]
     [Category("Slow")]
     public async Task<int> A_listed_fix_whose_test_cannot_run_is_only_named(string field, string result)
     {
@@ -130,6 +130,23 @@ internal sealed class ReproCommandTests
             "--node-binary", BuiltPrograms.Node);
 
         Assert.That(run.Output, Does.Contain($"1 {result}"), run.Error);
+        return run.Code;
+    }
+
+    [TestCase("X", "DID NOT SHOW: X", ExpectedResult = 2)]
+    [TestCase("--fixed", "FAIL: X", ExpectedResult = 1)]
+    [Category("Slow")]
+    public async Task<int> Another_wrong_reply_is_printed_and_fails_only_a_regression_test(string word, string end)
+    {
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(folder.At("x.txt"), "INCR k${ns} => 7 not 8");
+        await File.WriteAllTextAsync(
+            folder.At("list.json"), """[{"id":"X","link":"","fixed":"abc123","reproduction":{"run":"x.txt"}}]""");
+
+        var run = await CommandLineRun.OfAsync(
+            "repro", word, "--known-issues", folder.At("list.json"), "--node-binary", BuiltPrograms.Node);
+
+        Assert.That(run.Output, Does.Contain(end).And.Contain("actual:   1").And.Not.Contain("is back"), run.Error);
         return run.Code;
     }
 

@@ -99,7 +99,7 @@ internal sealed class ReproSessionTests
             .TryAllAsync(Known.Issues);
 
         Assert.That(
-            $"{output}", Does.Contain("takes no writes").And.EndWith("1 still there, 1 not provoked, 2 gone.\n"));
+            $"{output}", Does.Contain("takes no writes").And.EndWith("1 still there, 1 did not show, 2 gone.\n"));
     }
 
     [Test]

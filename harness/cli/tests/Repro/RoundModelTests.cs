@@ -49,7 +49,7 @@ internal sealed class RoundModelTests
         var queue = new Queue<string>(replies.Replace('\'', '"').Split(' '));
         foreach (var row in RequestFile.Parse(rows, "file").Rows)
             model.Add(new RowReply(row, row.Sides.ConvertAll(Answer)), TimeSpan.Zero, TimeSpan.Zero);
-        return model.FindViolation();
+        return model.FindViolation()?.Message;
 
         List<Reply> Answer(List<Request> side)
         {

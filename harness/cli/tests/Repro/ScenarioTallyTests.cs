@@ -38,6 +38,21 @@ internal sealed class ScenarioTallyTests
     }
 
     [Test]
+    public void Clean_runs_do_not_hide_an_earlier_failure_of_another_kind()
+    {
+        var (tally, finding) = (new ScenarioTally(Issue, runs: 1), new Finding("stale-read", ""));
+        var clean = new RunVerdict([Passed]) { Issues = [new(Issue.Id) { Triggers = 8 }] };
+        var failed = new RunVerdict([Passed with { Verdict = Verdict.Invalid, Findings = [finding] }])
+        {
+            Causes = [new("stale-read", "", finding, 1)],
+        };
+
+        var result = new[] { failed, clean, clean }.Select(run => tally.Add(run, [])).OfType<ReproResult>().First();
+
+        Assert.That((result.Verdict, result.IsOtherFailure), Is.EqualTo((Verdict.Unknown, true)));
+    }
+
+    [Test]
     public void A_sign_shows_the_bug_in_the_old_build_of_a_proof()
     {
         var run = new RunVerdict([Passed]) { Issues = [new(Issue.Id) { HasSigns = true }] };

@@ -12,6 +12,7 @@ internal sealed class ShortestLivesTests
 
     [TestCase(Restarted, "stops: rollback after raft replay", Verdict.Invalid)]
     [TestCase($"{Restarted}, enable-storage, write, restart", "storage-nonce-reused", Verdict.Invalid)]
+    [TestCase($"{Restarted}, write", "stops: rollback after raft replay", Verdict.Invalid)]
     [TestCase(Restarted, "stops: another error", Verdict.Unknown)]
     [TestCase(Restarted, "not-serving", Verdict.Valid)]
     public async Task Any_listed_effect_counts_and_a_timeout_must_repeat(string life, string found, Verdict expected)
@@ -22,11 +23,25 @@ internal sealed class ShortestLivesTests
         Assert.That((await lives.RunAsync(rounds: null, CancellationToken.None)).Verdict, Is.EqualTo(expected));
     }
 
-    private sealed class FailingRunner(string steps, string violation) : ILifeRunner
+    [TestCase("lone, bootstrap", LifeOutcome.Answer, "PermissionDenied", ExpectedResult = Verdict.Unknown)]
+    [TestCase("lone, bootstrap", LifeOutcome.Missed, "nothing was held", ExpectedResult = Verdict.Unknown)]
+    [TestCase("lone, bootstrap, enable-storage, write, old store @2", LifeOutcome.Status, "exits: the store is old",
+        ExpectedResult = Verdict.Valid)]
+    public async Task<Verdict> Gone_needs_the_set_up_and_names_the_refusal(string life, string name, string fact)
+    {
+        await using var runner = new FailingRunner(life, fact, name);
+        var lives = new ShortestLives(KnownIssueFile.ShippedIssues.Single(issue => issue.Id == "U-118"), runner);
+
+        var result = await lives.RunAsync(rounds: 1, CancellationToken.None);
+
+        Assert.That(result.Reason, Does.EndWith(fact.Split(": ")[^1]));
+        return result.Verdict;
+    }
+
+    private sealed class FailingRunner(string steps, string fact, string name = LifeOutcome.Violations) : ILifeRunner
     {
         public Task<LifeOutcome> RunAsync(Life life, TrialKind kind, CancellationToken stop) => Task.FromResult(
-            new LifeOutcome()
-                .Add(LifeOutcome.Violations, $"{life}" == steps && kind == TrialKind.First ? [violation] : []));
+            new LifeOutcome().Add(name, $"{life}" == steps && kind == TrialKind.First ? [fact] : []));
 
         public Task StopAsync(CancellationToken stop) => Task.CompletedTask;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -10,8 +11,14 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Reason">A clause that explains the verdict.</param>
 internal sealed record FixedBug(string Id, string Reason)
 {
+    private const string Returned = "a bug that is recorded as fixed is back";
+
     /// <summary>The test's verdict: invalid if the bug has regressed, and null if it was not tested.</summary>
     public Verdict? Verdict { get; init; }
+
+    /// <summary>Whether the test met a wrong reply, exit or violation that is not the bug's own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOtherFailure { get; init; }
 
     /// <summary>The scenario that tests the bug; null if a request file does, or nothing.</summary>
     public string? Scenario { get; init; }
@@ -33,6 +40,7 @@ internal sealed record FixedBug(string Id, string Reason)
         Checker.Verdicts.Verdict.Invalid when IsPlainFile => $"{Id} failed",
         _ when IsPlainFile => $"{Id} has no result",
         Checker.Verdicts.Verdict.Valid => $"{Id} did not come back",
+        Checker.Verdicts.Verdict.Invalid when IsOtherFailure => $"the test of the fixed bug {Id} failed",
         Checker.Verdicts.Verdict.Invalid => $"{Id} is back",
         _ => $"the test of the fixed bug {Id} has no result",
     };
@@ -49,7 +57,7 @@ internal sealed record FixedBug(string Id, string Reason)
         Notes = [.. Source.Select(place => $"look at: {GoCheckout.Locate(place)}")],
         Command = Replay,
         Next = Verdict == Checker.Verdicts.Verdict.Invalid
-            ? new("Fix the code: a bug that is recorded as fixed is back. To see it again:", Replay)
+            ? new($"Fix the code: {(IsOtherFailure ? Title : Returned)}. To see it again:", Replay)
             : null,
     };
 }

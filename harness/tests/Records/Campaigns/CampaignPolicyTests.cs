@@ -52,13 +52,13 @@ internal sealed class CampaignPolicyTests
         Assert.That(compared.Verdict, Is.EqualTo(expected));
     }
 
-    [TestCase("U-26", ExpectedResult = true)]
+    [TestCase("U-10", ExpectedResult = true)]
     [TestCase("L-01", ExpectedResult = false)]
     public bool A_missing_tool_is_waived_only_while_a_bug_rules_out_its_fault(string open)
     {
         var issues = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id != open);
         var gate = new Campaign("gate", IsComplete: true, []) { KnownIssues = issues, AcceptsKnown = true };
-        return gate.WaiveLacks([new(UntestedReason.Unavailable, "snapshot-restore", "")]).Waivers.Names.Count == 1;
+        return gate.WaiveLacks([new(UntestedReason.Unavailable, "admin-forged", "")]).Waivers.Names.Count == 1;
     }
 
     [Test]

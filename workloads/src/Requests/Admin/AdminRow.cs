@@ -71,10 +71,10 @@ internal static partial class AdminRow
     {
         if (!IsObserved(row.Sides[0][0]))
             return;
-        foreach (var pattern in row.Right.Append(row.Wrong).OfType<string>())
+        foreach (var pattern in row.Right.Concat(row.Wrong))
         {
             if (ReplyJson.Parse(Placeholders.Replace(pattern, _ => "1")) is JsonObject expected)
-                LifeSyntax.CheckExpectation(expected, ReplyJson.Error, "no-answer");
+                LifeSyntax.CheckExpectation(expected, ReplyJson.Error, RequestRow.NoAnswer, RequestRow.Exit);
         }
     }
 

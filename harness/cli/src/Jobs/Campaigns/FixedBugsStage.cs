@@ -108,6 +108,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             await using var cluster = new RequestCluster(node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
             var trial = new RequestTrial(file, cluster)
             {
+                Bug = issue,
                 OtherBugs = _files.FindOtherBugs(issue),
                 TimeLimit = findLimit(),
                 Open = context.Order.KnownIssues.Issues,
@@ -129,7 +130,8 @@ internal sealed class FixedBugsStage : ICampaignStage
     private FixedBug Describe(KnownIssue issue, ReproResult result) => new(issue.Id, result.Reason)
     {
         Verdict = result.IsUntested(issue) ? null : result.Verdict,
-        Source = issue.Source,
+        IsOtherFailure = result.IsOtherFailure,
+        Source = result.IsOtherFailure ? [] : issue.Source,
         Details = [.. result.Details],
         Replay = ShellWords.Join([Executable.Name, "repro", issue.Id, .. _subject.GetReplayArguments(upgrades: false)]),
     };

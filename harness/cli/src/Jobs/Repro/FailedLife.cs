@@ -42,6 +42,9 @@ internal sealed record FailedLife(IReadOnlyList<(Life Life, LifeOutcome Outcome)
         ],
     };
 
+    public ReproResult ToOtherFailure() =>
+        ToResult(Verdict.Unknown, "its life has another violation: ") with { IsOtherFailure = true };
+
     /// <summary>Describes the failure as a comparison does, so that the same reports can show it.</summary>
     public TwinDifference ToDifference(string evidenceFolder) => new(
         $"lives: {(Violation is null ? "a step has another outcome than its file expects" : Describe())}",

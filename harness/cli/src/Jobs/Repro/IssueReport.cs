@@ -78,7 +78,7 @@ internal static class IssueReport
                 + string.Concat(file.NodeArguments.Select(argument => $", {Markdown.Code(argument)}"))
                 + string.Concat(file.Settings.Select(setting => $", with the setting {Markdown.Code(setting)}"))
                 + (file.Rows.Exists(row => row.Sides.Count > 1) ? ". Those joined by `||` are sent at once." : ".");
-            yield return Markdown.Block(RequestTrial.Shorten([.. file.DrawRound(1).SelectMany(Describe)])
+            yield return Markdown.Block(RequestRound.Shorten([.. file.DrawRound(1).SelectMany(Describe)])
                 .Select(line => RequestRow.Fill(line, Placeholders.ShownNamespace)));
         }
         else if (issue.ReproducedBy is { } name)
@@ -113,7 +113,7 @@ internal static class IssueReport
         yield return $"> {row.Text}";
         if (row.Right.Count > 0)
             yield return $"  expected: {row.Expected}";
-        if (row.Wrong is not null)
-            yield return $"  actual:   {row.Wrong}";
+        if (row.Wrong.Count > 0)
+            yield return $"  actual:   {string.Join(" or ", row.Wrong)}";
     }
 }

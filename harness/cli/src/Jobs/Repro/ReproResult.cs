@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
 /// <summary>The result of trying to reproduce one bug on one build.</summary>
-/// <param name="Verdict">Invalid if the bug occurred; valid if enough attempts passed.</param>
+/// <param name="Verdict">Invalid if the test failed; valid if enough attempts reached the trigger and passed.</param>
 /// <param name="Reason">The justification, as a clause.</param>
 internal sealed record ReproResult(Verdict Verdict, string Reason)
 {
@@ -17,18 +17,32 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>The life that has failed, if one has.</summary>
     public FailedLife? Life { get; init; }
 
-    public bool ShowsBug => Verdict == Verdict.Invalid;
+    /// <summary>Whether the build did something wrong that is not this bug's symptom. It must be reported.</summary>
+    public bool IsOtherFailure { get; init; }
+
+    /// <summary>Whether the bug's own symptom has shown. For a plain request file, every failure does.</summary>
+    public bool ShowsBug => Verdict == Verdict.Invalid && !IsOtherFailure;
 
     public string Status => Verdict switch
     {
-        Verdict.Invalid => "still there",
+        Verdict.Invalid => ShowsBug ? "still there" : "fail",
         Verdict.Valid => "gone",
-        _ => "not provoked",
+        _ => "did not show",
     };
+
+    /// <summary>Says what was refused, since an unrelated error can pass for the intended refusal.</summary>
+    public static ReproResult Gone(string reason, IEnumerable<string> refusals) =>
+        new(Verdict.Valid, string.Join("; ", refusals.Distinct(StringComparer.Ordinal).Take(3).Prepend(reason)));
+
+    /// <summary>Returns the result of two trials. Only the bug itself outranks another failure.</summary>
+    public ReproResult Then(ReproResult next) => Rank(this) > Rank(next) ? this : next;
 
     /// <summary>
     /// Checks whether the result only counts as not tested. A fix that a list records reaches every build and machine,
     /// and its reproduction cannot run on all of them.
     /// </summary>
-    public bool IsUntested(KnownIssue issue) => Verdict == Verdict.Unknown && issue.IsFixed;
+    public bool IsUntested(KnownIssue issue) => Verdict == Verdict.Unknown && issue.IsFixed && !IsOtherFailure;
+
+    private static int Rank(ReproResult result) =>
+        result.ShowsBug ? 3 : result.IsOtherFailure ? 2 : result.Verdict == Verdict.Unknown ? 1 : 0;
 }

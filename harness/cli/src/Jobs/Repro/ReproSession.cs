@@ -51,7 +51,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             let harm = PlainReproductions.Includes(row.Issue) ? "" : HarmOrder.Describe(row.Issue.MainHarm)
             let text = row.Result.Verdict switch
             {
-                Verdict.Unknown => row.Result.Reason,
+                _ when row.Result is { Verdict: Verdict.Unknown } or { IsOtherFailure: true } => row.Result.Reason,
                 Verdict.Valid when IsOpenBug(row.Issue) && row.Issue.Reproduction?.Seen is null => Unconfirmed,
                 Verdict.Invalid when Known.Dropped.Contains(row.Issue.Id) => $"It is back. {row.Issue.Summary}",
                 _ => row.Issue.Summary,
@@ -61,7 +61,8 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             .CountBy(row => NameStatus(row.Issue, row.Result), StringComparer.Ordinal)
             .Select(same => $"{same.Value} {same.Key}");
         Print(["", .. ColumnText.Fit(["id", "harm", "result", ""], cells), ""]);
-        var failed = rows.Where(row => !IsOpenBug(row.Issue) && row.Issue.CanBeReproduced)
+        var failed = rows
+            .Where(row => row.Result.IsOtherFailure || (!IsOpenBug(row.Issue) && row.Issue.CanBeReproduced))
             .Where(row => row.Result is { Verdict: Verdict.Invalid } or { Details.Count: > 0 })
             .OrderBy(row => row.Result.Verdict).ToList();
         foreach (var (issue, result) in failed)

@@ -29,6 +29,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
     /// <summary>Whether this build is being compared with another to verify a fix.</summary>
     public bool IsInProof { get; init; }
 
+    /// <summary>Whether any wrong reply or exit of a request file fails, and not only the bug's own.</summary>
+    public bool IsRegressionTest { get; init; }
+
     private KnownIssueChoice Known => Template.KnownIssues;
 
     private ReproFiles Files => field ??= new(Known);
@@ -45,7 +48,11 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
             ? await lives.RunShortestAsync(issue, Repeat, stop)
             : await lives.RunFeatureAsync(feature, Known.Issues, stop);
         if (result is null || (!result.ShowsBug && issue.ReproducedBy is not null && feature is null))
-            result = await RunReproductionAsync(issue, stop);
+        {
+            var next = await RunReproductionAsync(issue, stop);
+            result = result?.Then(next) ?? next;
+        }
+
         if (result.Verdict == Verdict.Valid && IsInProof && !Template.IsBase)
             result = await lives.RunVariantsAsync(issue, Files.ListLives(issue), Known.Issues, stop) ?? result;
         return Template.IsBase ? result : KeptLife.Keep(result, Known.RecordIn(Template.Subject), Template.Store);
@@ -71,11 +78,16 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
         var trial = new RequestTrial(requests, cluster)
         {
             Rounds = Repeat,
+            Bug = issue,
             OtherBugs = Files.FindOtherBugs(issue),
             Open = Known.Issues,
         };
         var result = await trial.RunAsync(stop);
-        return result with { Life = result.Life is { } life ? life with { File = issue.Id } : null };
+        return result with
+        {
+            Verdict = result.IsOtherFailure && !IsRegressionTest ? Verdict.Unknown : result.Verdict,
+            Life = result.Life is { } life ? life with { File = issue.Id } : null,
+        };
     }
 
     private static List<string> Describe(JudgedRun run, Cause cause) =>

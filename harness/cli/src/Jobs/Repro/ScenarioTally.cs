@@ -21,7 +21,7 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs ?? (HasTrigger(issue) ? null : DefaultRuns);
 
     private int _clean, _misses, _tries;
-    private string? _sign;
+    private string? _sign, _otherCause;
 
     /// <summary>Whether a trace that the entry recognizes shows the bug, even if no check fails.</summary>
     public bool CountsSigns { get; init; }
@@ -43,14 +43,16 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         _sign ??= own.HasSigns ? own.Sign ?? "its entry found a trace" : null;
         if (CountsSigns && _sign is not null)
             return new(Verdict.Invalid, $"no check failed in run {_clean + _misses + 1}, but {_sign}");
-        if (DescribeMiss(verdict, own, skipped) is { } miss)
+        var outcome = new OutcomePolicy { AcceptsKnown = true }.Decide(verdict);
+        _otherCause ??= outcome.NewCauses.FirstOrDefault()?.What;
+        if (DescribeMiss(outcome, own, skipped) is { } miss)
         {
             Progress = $"not counted: {miss}";
 
             // Every run of this build would lack the same fault, or meet the same new format.
             var isHopeless = ++_misses >= _clean + MaxExcessMisses || skipped?.Reason == UntestedReason.Unsupported
                 || FormatSection.Lines(verdict) is not [];
-            return isHopeless ? new(Verdict.Unknown, miss) : null;
+            return isHopeless ? new(Verdict.Unknown, miss) { IsOtherFailure = _otherCause is not null } : null;
         }
 
         (_clean, _tries) = (_clean + 1, _tries + own.Triggers);
@@ -75,15 +77,15 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         || verdict.Results.Any(result => result.Looked.ContainsKey(CoverageChecker.AvoidedCount(fault.Name)));
 
     /// <summary>
-    /// Explains why a run does not count as passing, or returns null. A run with an unexplained failure does not count,
-    /// since that may be the known bug in another form.
+    /// Explains why a run does not count as passing, or returns null. No run counts after an unexplained failure, since
+    /// that may be the known bug in another form.
     /// </summary>
-    private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped) =>
-        new OutcomePolicy { AcceptsKnown = true }.Decide(verdict) switch
+    private string? DescribeMiss(RunOutcome outcome, IssueOutcome own, Untested? skipped) =>
+        outcome switch
         {
-            { NewCauses: [var cause, ..] } => $"a run has a cause that no entry explains: {cause.What}",
+            _ when _otherCause is not null => $"a run has a cause that no entry explains: {_otherCause}",
             _ when skipped is not null => $"{skipped.Name} was not tested: {skipped.Why}",
-            { Verdict: not Verdict.Valid } outcome =>
+            { Verdict: not Verdict.Valid } =>
                 string.Concat(outcome.KnownCauses.Select(cause => $"{IssueReference.Parse(cause.Known!).Id} showed; "))
                 + (UnknownReason.FindAll(outcome).FirstOrDefault()?.Text ?? "a run is invalid"),
             _ when _sign is not null => $"no check failed, but it is probably still there: {_sign}",

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
@@ -13,19 +14,24 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
 
     private const int DefaultRounds = 3;
 
+    private readonly LifeCheck _check = new([]);
+
     /// <param name="rounds">How often each life must pass; null for the default.</param>
     public async Task<ReproResult> RunAsync(int? rounds, CancellationToken stop)
     {
-        var count = rounds ?? DefaultRounds;
-        var worst = new ReproResult(Verdict.Valid, $"no sign of it in {TextLayout.Count(count, "round")} of {Name}");
+        var (count, worst) = (rounds ?? DefaultRounds, default(ReproResult));
         foreach (var life in Enumerable.Range(0, count).SelectMany(_ => LifeBugs.ListShortest([issue])))
         {
-            worst = await TryAsync(life, stop) ?? worst;
-            if (worst.ShowsBug)
-                break;
+            // The harm of a start may come only with the next write.
+            var found = await TryAsync(life.IsWritten || life.IsStopped ? life : life.Then("write"), stop);
+            if (found is { ShowsBug: true })
+                return found;
+            worst ??= found;
         }
 
-        return worst;
+        return worst ?? (_check.Doubt is { } doubt
+            ? new(Verdict.Unknown, $"its life did not reach its subject: {doubt}")
+            : ReproResult.Gone($"no sign of it in {TextLayout.Count(count, "round")} of {Name}", _check.Refusals));
     }
 
     /// <summary>Takes the last step of a life. A time-out must repeat, since a busy machine can cause one.</summary>
@@ -44,12 +50,13 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
         foreach (var life in whole.ListPrefixes())
         {
             steps.Add((life, await TakeStepAsync(runner, life, stop)));
+            _check.Add(life, steps[^1].Outcome);
             foreach (var violation in steps[^1].Outcome[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
             {
                 var failed = new FailedLife([.. steps], violation);
                 if (LifeBugs.Find([issue], life, violation) is not null)
                     return failed.ToResult(Verdict.Invalid);
-                other ??= failed.ToResult(Verdict.Unknown, "its life has another violation: ");
+                other ??= failed.ToOtherFailure();
             }
         }
 

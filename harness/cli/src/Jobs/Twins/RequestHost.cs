@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -65,14 +66,15 @@ internal sealed class RequestHost : IAsyncDisposable
 
     /// <summary>Describes an unexpected node exit; null if there is none.</summary>
     /// <param name="waits">Whether to wait for an exit, which is seen only after connections close.</param>
-    public async Task<string?> FindExitAsync(bool waits, CancellationToken stop)
+    public async Task<NodeError?> FindExitAsync(bool waits, CancellationToken stop)
     {
         for (var waited = TimeSpan.Zero; waits && Find() is null && waited < ExitTimeout; waited += Poll)
             await Task.Delay(Poll, TimeProvider.System, stop);
         if (Find() is not { LastExit: { } exit } ended)
             return null;
         var panic = exit.Output.FirstOrDefault(line => line.StartsWith("panic:", StringComparison.Ordinal));
-        return $"{ended.Id}, exit code {exit.ExitCode}: {panic ?? exit.LastLine}";
+        var error = ExitWatcher.FindExit([ended]) ?? ExitWatcher.ReadError(exit);
+        return error with { Text = $"{ended.Id}, exit code {exit.ExitCode}: {panic ?? error.Text}" };
 
         INode? Find() => _nodes.FirstOrDefault(node => node.State != NodeState.Running && node.LastExit is not null);
     }

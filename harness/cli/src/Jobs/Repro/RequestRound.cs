@@ -1,0 +1,140 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Decides one round of a request file from its replies. See <see cref="RequestTrial"/>.</summary>
+internal sealed class RequestRound(
+    RequestFile file, string space, KnownIssue? bug, IReadOnlySet<string>? otherBugs, IReadOnlyList<KnownIssue> open)
+{
+    private const int MaxReply = 300, MaxLines = 60;
+    private const string AnyError = """{"error":""}""";
+
+    private readonly List<string> _lines = [];
+    private readonly List<(Life Life, LifeOutcome Outcome)> _steps = [];
+    private readonly LifeCheck _check = new(open);
+    private readonly Symptoms? _symptoms = bug is null || PlainReproductions.Includes(bug) ? null : new(bug, file);
+
+    // A file that a comparison wrote has the replies of its base, right or not.
+    private readonly RoundModel? _model =
+        otherBugs is null || file.Rows.Exists(row => row.IsExact) ? null : new(space, otherBugs);
+
+    private bool _hasRaced = true;
+    private FailedLife? _unnamed;
+
+    public string Space => space;
+
+    /// <summary>Whether another round would not help: a node is lost, or a life cannot reach its subject.</summary>
+    public bool IsFinal { get; private set; }
+
+    /// <summary>The errors that passed without being named by their rows.</summary>
+    public List<string> Refusals => _check.Refusals;
+
+    /// <summary>Shortens a long request transcript by omitting its middle lines.</summary>
+    public static List<string> Shorten(List<string> lines) => lines.Count <= MaxLines
+        ? lines
+        : [.. lines.Take(MaxLines / 2), $"... {lines.Count - MaxLines} more lines", .. lines.TakeLast(MaxLines / 2)];
+
+    /// <summary>Returns the result of the round if this row ends it, and otherwise null.</summary>
+    /// <param name="last">The life that the last admin row has extended, and the outcome of its last step.</param>
+    public ReproResult? Add(
+        RowReply sent, (Life? Life, LifeOutcome? Outcome) last, NodeError? exit, TimeSpan began, TimeSpan ended)
+    {
+        var (row, reply, step) = (sent.Row, sent.Json, LifeRowText.DescribeStep(sent.Row));
+        var outcome = step is null || sent.Lost is not null || ReplyPattern.HasError(reply) ? null : last.Outcome;
+        _lines.Add($"> {step ?? RequestRow.Fill(row.Text, space)}");
+        if (step is not null && last.Life is { } taken)
+        {
+            _lines[^1] = $"> {taken.Depth}. {step}";
+            _steps.RemoveAll(earlier => earlier.Life.Depth >= taken.Depth || earlier.Life.World != taken.World);
+            _steps.AddRange(outcome is null ? [] : [(taken, outcome)]);
+        }
+
+        IsFinal = exit is not null || sent.Lost is not null;
+        if (exit is not null)
+            return Label(End(row, Verdict.Invalid, "the node exited", exit.ShortText), _symptoms?.Include(exit));
+        if (sent.Lost is { Loss: { } loss, Sent.Name: var name })
+            return End(row, row.IsWrongLoss(loss) ? Verdict.Invalid : Verdict.Unknown, $"{name} got no answer", loss);
+        _hasRaced &= sent.Overlapped;
+        if (row.HalfCloses && ReplyPattern.HasError(reply))
+            return Conclude();
+        var verdict = row.Check(reply, space);
+        if (verdict == Verdict.Invalid)
+        {
+            var life = outcome is null ? [] : _steps.ConvertAll(one => one.Outcome);
+            return Label(DescribeWrong(row, reply, outcome is not null), _symptoms?.Include(row, reply, space, life));
+        }
+
+        // A request that may fail can be refused, but a server error or a node that is down is no refusal.
+        var takesAnyError = _model is not null && row.Right is [] or [AnyError];
+        if (verdict == Verdict.Unknown
+            || (takesAnyError && sent.Sides is [[{ IsServerError: true } or { IsError: true, Code: "NotSent" }]]))
+            return DescribeUnnamed() ?? End(row, Verdict.Unknown, "a request failed", Format(reply));
+        if (takesAnyError && sent.Sides is [[{ IsError: true } refused]])
+            Refusals.Add($"{refused.Sent.Name} was refused: {Format(reply?[ReplyJson.Error])}");
+        if (outcome is not null)
+            _check.Add(last.Life!, outcome, row.Right);
+        _unnamed ??= _check.Unnamed is { } violation ? new([.. _steps], violation) : null;
+        _model?.Add(sent, began, ended);
+        if (step is null && row.Sides is not [[{ IsSleep: true }]])
+            _lines.Add($"  {TextLayout.Clip(Format(reply))}");
+        return null;
+    }
+
+    /// <summary>Decides a round in which every reply was as expected.</summary>
+    public ReproResult Conclude()
+    {
+        if (_check.Doubt is { } doubt)
+        {
+            IsFinal = true;
+            return DescribeUnnamed()
+                ?? new(Verdict.Unknown, $"the life did not reach its subject: {doubt}") { Details = Shorten(_lines) };
+        }
+
+        if (_model?.FindViolation() is not { } violation)
+            return _hasRaced ? new(Verdict.Valid, "") : new(Verdict.Unknown, "the requests of a race did not overlap");
+        var result = new ReproResult(Verdict.Invalid, "the replies contradict each other")
+        {
+            Details = [.. Shorten(_lines), $"The model says: {violation.Message}"],
+        };
+        return Label(result, _symptoms?.Include(violation));
+    }
+
+    private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
+
+    /// <param name="isSymptom">Null for a file that is no listed bug.</param>
+    private static ReproResult Label(ReproResult failure, bool? isSymptom) => isSymptom == false
+        ? failure with { IsOtherFailure = true, Reason = $"there is another failure than this bug: {failure.Reason}" }
+        : failure;
+
+    /// <summary>Describes a violation of a listed bug's life that no row has checked; null if there is none.</summary>
+    private ReproResult? DescribeUnnamed()
+    {
+        if (_symptoms is null || _unnamed is null)
+            return null;
+        IsFinal = true;
+        return _symptoms.Shows(_unnamed.Violation!) ? _unnamed.ToResult(Verdict.Invalid) : _unnamed.ToOtherFailure();
+    }
+
+    private ReproResult DescribeWrong(RequestRow row, JsonNode? reply, bool isStep) =>
+        isStep && LifeRowText.DescribeViolations(row, _steps, reply) is { } broken
+            ? broken with { Details = [.. Shorten(_lines), .. broken.Details] }
+            : End(row, Verdict.Invalid, "a reply was wrong", Format(row.Narrow(reply, space))) with
+            {
+                Life = isStep ? new(_steps, Violation: null) : null,
+            };
+
+    private ReproResult End(RequestRow row, Verdict verdict, string reason, string actual) => new(verdict, reason)
+    {
+        Details = [.. Shorten(_lines), $"  expected: {RequestRow.Fill(row.Expected, space)}", $"  actual:   {actual}"],
+        WrongReply = $"{row.Text} {actual}".Replace(space, "", StringComparison.Ordinal),
+    };
+}
