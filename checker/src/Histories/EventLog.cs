@@ -19,6 +19,8 @@ internal sealed class EventLog : ICallEvents, IEnumerable<Operation>
 
     public void Add(in CallEvent found) => _events.Add(found);
 
+    public OperationValue ValueAt(int position) => _events[position].Value;
+
     /// <summary>Enumerates the events. Error messages are not retained.</summary>
     public IEnumerator<Operation> GetEnumerator()
     {

@@ -7,4 +7,7 @@ public sealed class MalformedHistoryException(long index, string reason) : Forma
 {
     /// <summary>The index of the operation at which the problem was detected.</summary>
     public long Index => index;
+
+    /// <summary>What to change in the history; null if its order may be at fault.</summary>
+    internal string? Remedy { get; init; }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Consistency.SortedSets;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
@@ -96,11 +97,9 @@ internal sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
         return OperationValue.Of(pairs);
     }
 
-    /// <summary>Parses an integer score. Any other value stays a string, so that it matches no written score.</summary>
-    private static OperationValue Score(string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var score) && Math.Abs(score) < (1L << 53) && Math.Truncate(score).Equals(score)
-            ? OperationValue.Of((long)score)
-            : OperationValue.Of(text);
+    /// <summary>Parses a score. Text that is no number becomes NaN, which matches no written score.</summary>
+    private static OperationValue Score(string text) => ScoreRange.ToValue(
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var score) ? score : double.NaN);
 
     private Invocation Read(int key, OperationValue range) => Of(FunctionName.Read, key, range);
 

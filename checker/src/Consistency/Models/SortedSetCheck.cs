@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Invariants;
 using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
@@ -11,8 +10,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>
-/// Checks sorted sets: each read must be ordered by score and member, contain only added members and omit none in its
-/// range, and each member's scores must be linearizable.
+/// Checks that each read of a sorted set is in order, and that each set is linearizable as a whole. Its members are
+/// checked alone first, which gives a violation of one member a more exact kind and a shorter proof.
 /// </summary>
 internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
 {
@@ -25,62 +24,89 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
         var seen = new Observations();
-        var result = Check(_events, seen, limits, cancellationToken);
-        if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
+        var table = CallTable.Pair(_events.Select(operation => operation with { Value = OperationValue.Nil }));
+        foreach (var call in table.Where(call => !SortedSetCalls.IsSupported(call)))
         {
-            var rest = Check(Unaffected(seen.Unknown), new Observations(), limits, cancellationToken);
-            result = seen.Unknown.Complete(rest, result.Looked["operations"]);
+            var operation = $"{call.Function} {CallText.OfValue(_events.ValueAt(call.Start))}";
+            seen.NotInModel(call, $"the sorted set model does not support the operation {operation}.");
         }
 
-        return new CheckReport(result, result.Explanation);
-    }
+        var calls = table.Where(call => SortedSetCalls.IsSupported(call)).Select(Normalize)
+            .Where(call => !seen.Unknown.Affects(call.Key)).ToList();
+        var members = calls.Where(call => !SortedSetCalls.IsRead(call))
+            .GroupBy(call => (Set: call.Key, Name: call.Value[0].Text!)).ToList();
+        var names = members.Select(member => member.Key).ToHashSet();
+        var reads = calls.Where(call => call.IsOk && SortedSetCalls.IsRead(call)).ToList();
+        var invalid = reads.Where(read => !CheckRead(read, names, seen)).Select(read => read.Key).ToHashSet();
+        var readsOfSet = reads.ToLookup(read => read.Key, MemberCalls.IndexScores, StringComparer.Ordinal);
 
-    /// <summary>
-    /// Returns the events of the sets that no unsupported operation touched. Completions are matched by process, since
-    /// they may lack the key.
-    /// </summary>
-    private List<Operation> Unaffected(UnknownCalls unknown)
-    {
-        var open = new HashSet<int>();
-        return _events.Where(IsKept).ToList();
+        var alone = members.ToLookup(member => member.All(call => call.Function is FunctionName.Incr))
+            .Select(alike => Check(
+                alike.SelectMany(member => MemberCalls.Of(member.Key.Name, member, readsOfSet[member.Key.Set])),
+                alike.Key ? LinearizableModel.Counter() : LinearizableModel.Register()))
+            .Where(result => result.Verdict == Verdict.Invalid).ToList();
+        var violations = alone.SelectMany(result => result.Findings).Where(IsViolation).ToList();
+        var keys = violations.Select(finding => finding.Key).ToHashSet(StringComparer.Ordinal);
+        invalid.UnionWith(names.Where(one => keys.Contains($"{one.Set}.{one.Name}")).Select(one => one.Set));
 
-        bool IsKept(Operation operation) => operation.Type == OperationType.Invoke
-            ? !unknown.Affects(operation.Key) && open.Add(operation.Process)
-            : open.Remove(operation.Process);
-    }
+        var whole = Check(
+            calls.Where(call => !invalid.Contains(call.Key) && (request.All || invalid.Count == 0)),
+            LinearizableModel.Of(new WholeSetModel()));
+        var wholeFindings = whole.Findings.Where(one => one.Kind != CoverageKinds.NoReads).Select(NameKind).ToList();
 
-    private CheckResult Check(
-        IEnumerable<Operation> events, Observations observations, SearchLimits limits, CancellationToken cancellationToken)
-    {
-        var names = new MemberNames();
-        foreach (var invocation in events.Where(operation => operation.Type == OperationType.Invoke))
-            names.Add(invocation);
-        if (names.Mixed is var (set, member))
-            observations.Unprovable(
-                set.Length == 0 ? null : set,
-                HistoryKinds.NotInModel,
-                $"the score of {member} in {set} is both set and incremented.");
-        var members = new MemberHistory(names, observations);
-        foreach (var operation in events)
-            members.Add(operation);
-        var whole = observations.ToResult(SortedSetModel.ModelName, events.Count(operation => operation.Type == OperationType.Invoke));
-        ImmutableArray<CheckResult> scores =
-        [
-            .. Check(members.Registers, LinearizableModel.Register(), limits, cancellationToken),
-            .. Check(members.Counters, LinearizableModel.Counter(), limits, cancellationToken),
-        ];
-        return whole with
+        seen.Reads = reads.Count;
+        seen.Count("members", members.Count);
+        var own = seen.ToResult(SortedSetModel.ModelName, table.Count);
+        List<CheckResult> results = [.. alone, own, .. wholeFindings.Count > 0 ? [whole] : (CheckResult[])[]];
+        var all = own with
         {
-            Verdict = scores.Select(score => score.Verdict).Append(whole.Verdict).Max(),
-            Findings = [.. whole.Findings, .. scores.SelectMany(score => score.Findings)],
-            Looked = whole.Looked.SetItem("members", scores.Sum(score => score.Looked["keys"])),
-            Explanation = scores.Select(score => score.Explanation).Append(whole.Explanation).FirstOrDefault(explanation => explanation is not null),
+            Verdict = results.Max(result => result.Verdict),
+            Findings = [.. own.Findings.Concat(violations).Concat(wholeFindings).OrderBy(one => !IsViolation(one))],
+            Explanation = results.Select(result => result.Explanation).FirstOrDefault(one => one is not null),
         };
+        return new CheckReport(all, all.Explanation);
+
+        CheckResult Check(IEnumerable<Call> some, LinearizableModel model)
+        {
+            var sorted = new CallTable();
+            foreach (var call in some.OrderBy(call => call.Start))
+                sorted.Add(call);
+            return new LinearizabilityChecker(model, limits, request.Clock) { StopsAtProof = !request.All }
+                .CheckAndExplain(sorted, cancellationToken);
+        }
     }
 
-    private IEnumerable<CheckResult> Check(CallTable calls, LinearizableModel model, SearchLimits limits, CancellationToken cancellationToken)
+    private static bool IsViolation(Finding finding) => finding.Kind != EvidenceKinds.GaveUp
+        && finding.Kind != CoverageKinds.NoReads && finding.Kind != HistoryKinds.NotInModel;
+
+    private static Finding NameKind(Finding finding) =>
+        finding.Subject is null ? finding : finding with { Kind = HistoryKinds.LeftOut, Subject = null, Wrong = null };
+
+    /// <summary>Reports a read that is wrong in any order of the operations, and then returns false.</summary>
+    private static bool CheckRead(Call read, HashSet<(string? Set, string Name)> names, Observations seen)
     {
-        if (calls.Count > 0)
-            yield return new LinearizabilityChecker(model, limits, request.Clock) { StopsAtProof = !request.All }.CheckAndExplain(calls, cancellationToken);
+        var fault = SortedSetCalls.FindFault(read);
+        var phantom = SortedSetCalls.Open(read).Shown.Find(one => !names.Contains((read.Key, one.Member))).Member;
+        if (fault is not null)
+        {
+            var message = $"{CallText.Of(read)} is not a valid result for a sorted set: {fault}.";
+            seen.Violation(HistoryKinds.WrongOrder, message, read);
+        }
+
+        if (phantom is not null)
+        {
+            var message = $"{CallText.Of(read)} saw {phantom}, which no operation could have added.";
+            seen.Violation(HistoryKinds.GarbageRead, message, read);
+        }
+
+        return fault is null && phantom is null;
+    }
+
+    private Call Normalize(Call call)
+    {
+        var answered = call.IsOk ? _events.ValueAt(call.End) : OperationValue.Nil;
+        if (call is { IsRead: true, IsOk: true } && answered.IsNil && request.NilIsUnknown)
+            call = call with { Outcome = OperationType.Info, End = Call.Never };
+        return SortedSetCalls.Normalize(call, _events.ValueAt(call.Start), answered);
     }
 }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>The history model for Redis sorted sets with integer scores.</summary>
+/// <summary>The history model for Redis sorted sets.</summary>
 internal sealed class SortedSetModel : IHistoryModel
 {
     public const string ModelName = "sorted-set";
@@ -8,7 +8,7 @@ internal sealed class SortedSetModel : IHistoryModel
     public string Name => ModelName;
 
     public string Summary =>
-        "add [m score], remove m, incr m and read of [[m score] …], of all members or a score range (\"5 9\")";
+        "add [m score], remove m, incr m or [m by], and read of [[m score] …], in full or by a score range (\"5 9\")";
 
     public IReadOnlyList<string> Consistencies => [];
 

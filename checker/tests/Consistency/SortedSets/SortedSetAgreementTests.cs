@@ -22,15 +22,14 @@ internal sealed class SortedSetAgreementTests
     ];
 
     [Test]
-    public void The_sorted_set_model_agrees_with_brute_force_on_each_member()
+    public void The_sorted_set_model_agrees_with_brute_force()
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>
         {
             var events = new RandomCalls(new Random(seed), Step, Invent) { LieShare = 0.15 }.Make();
             var calls = CallTable.Pair(events).ToArray();
-            var isRight = calls.Where(call => call is { IsRead: true, IsOk: true }).All(IsSorted)
-                && Members.All(member => BruteForce.IsLinearizable([.. calls.Where(call => call.IsRead || MemberOf(call) == member)], "", (state, call) => StepOf(member, state, call)));
+            var isRight = BruteForce.IsLinearizable(calls, "", Step);
             var expected = isRight ? Verdict.Valid : Verdict.Invalid;
             Interlocked.Increment(ref counts[(int)expected]);
             var result = new ModelChecker("scores", "sorted-set").Check(new RunRecord { History = new History([.. events]) }, CancellationToken.None);
@@ -75,7 +74,7 @@ internal sealed class SortedSetAgreementTests
             scores[i] = next;
         }
 
-        return call.IsRead && !IsSorted(call) ? [] : [string.Join(',', scores)];
+        return call is { IsRead: true, IsOk: true } && !IsSorted(call) ? [] : [string.Join(',', scores)];
     }
 
     /// <summary>One member; the state is its score, empty where it has none.</summary>

@@ -33,7 +33,7 @@ internal sealed class SortedSetModelTests
     [TestCase("[[c 1] [m 7] [x 9]]")]
     [TestCase("[[m 7] [c 1]]")]
     [TestCase("[[c 1] [m 7] [m 7]]")]
-    [TestCase("[[c 1] [m text]]")]
+    [TestCase("[[c 1] [m NaN]]")]
     public void A_read_that_differs_from_the_set_contents_is_invalid(string read)
     {
         Call(FunctionName.Add, "[m 7]");

@@ -17,6 +17,8 @@ internal sealed class RegisterMap : IEquatable<RegisterMap>
 
     public static RegisterMap Empty { get; } = new(ImmutableDictionary<OperationValue, OperationValue>.Empty, 0);
 
+    public IEnumerable<KeyValuePair<OperationValue, OperationValue>> Entries => _values;
+
     public OperationValue Get(OperationValue key, OperationValue initial) => _values.GetValueOrDefault(key, initial);
 
     public RegisterMap With(OperationValue key, OperationValue value)

@@ -27,6 +27,7 @@ internal sealed class OrderSearch<TState> : IDisposable
     private readonly ConfigurationCache _cache;
     private readonly FewestOptional _fewest;
     private readonly SearchLookahead<TState>? _lookahead;
+    private readonly IHasParts<TState>? _parts;
     private readonly Window _window;
     private readonly List<Frame> _stack = [];
 
@@ -48,6 +49,7 @@ internal sealed class OrderSearch<TState> : IDisposable
         _cache = new ConfigurationCache(budget);
         _fewest = new FewestOptional(_optional, budget);
         _lookahead = model is ILookahead<TState> able ? new SearchLookahead<TState>(able, _alphabet, call => model.IsObservation(call), _events, _optional) : null;
+        _parts = model as IHasParts<TState>;
         _window = new Window(_events, _alphabet, partition);
         _state = _states.Initial();
     }
@@ -121,11 +123,24 @@ internal sealed class OrderSearch<TState> : IDisposable
         for (var place = firstPlace; place < _optional.KindCount; place++)
         {
             var call = _optional.NextAt(place);
-            if (call >= 0 && _window.Covers(call) && !_window.HasKind(_optional.KindAt(place)) && TryLinearize(call, place))
+            if (call >= 0 && _window.Covers(call) && !_window.HasKind(_optional.KindAt(place))
+                && IsNeeded(_optional.KindAt(place)) && TryLinearize(call, place))
                 return true;
         }
 
         return false;
+    }
+
+    /// <summary>Checks whether any candidate may depend on an indeterminate call of a kind.</summary>
+    private bool IsNeeded(int kind)
+    {
+        for (var call = _window.After(Window.Start); _parts is not null && call >= 0; call = _window.After(call))
+        {
+            if (_parts.MayNeed(State, _alphabet.Example(_alphabet.KindOf(call)), _alphabet.Example(kind)))
+                return true;
+        }
+
+        return _parts is null;
     }
 
     private bool TryLinearize(int call, int place)

@@ -151,7 +151,7 @@ internal static class CheckRun
         }
         catch (MalformedHistoryException e)
         {
-            throw new BadInputException($"{file}: {e.Message}: {OrderRemedy}", e);
+            throw new BadInputException($"{file}: {e.Message}: {e.Remedy ?? OrderRemedy}", e);
         }
         catch (Exception e) when (ModelFailedException.In(e) is { } failure)
         {

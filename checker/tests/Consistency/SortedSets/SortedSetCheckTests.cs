@@ -1,18 +1,17 @@
-using Elastickv.Jepsen.Checker.Consistency.Invariants;
+using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
-using Elastickv.Jepsen.Checker.Consistency.SortedSets;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
-internal sealed class MemberHistoryTests
+internal sealed class SortedSetCheckTests
 {
     [TestCase("add [a 1]; read [[a 1] [a 1]]", "wrong-order #3: #3 (read [[a 1] [a 1]] by process 1) is not a valid result for a sorted set: a appears twice.")]
     [TestCase("add/y [a 1]; read/z [[a 1]]", "garbage-read #3: #3 (read [[a 1]] by process 1) saw a, which no operation could have added.")]
-    [TestCase("add 1", "not-in-model: the sorted set model does not support the operation add 1.")]
-    [TestCase("add/z [a 1]; incr/z a -> [a 2]", "not-in-model: the score of a in z is both set and incremented.")]
+    [TestCase("pop 1", "not-in-model: the sorted set model does not support the operation pop 1.")]
+    [TestCase("add/z [a 1]; incr/z a -> [a 2]; read/z [[a 2]]", "")]
     [TestCase("incr a; add! [b 1]; read [[a 1]]", "")]
     public void Impossible_sorted_set_histories_have_the_expected_findings(string history, string expected) => Assert.That(CallScript.Told("sorted-set", history), Is.EqualTo(expected));
 
@@ -25,9 +24,12 @@ internal sealed class MemberHistoryTests
     public void Unpaired_events_are_a_malformed_history(int[] kept, string expected)
     {
         var events = CallScript.Events("7:remove a; 7:read []");
-        var members = new MemberHistory(new MemberNames(), new Observations());
+        var check = new SortedSetCheck(new CheckRequest());
+        Array.ForEach(kept, index => check.Add(events[index]));
 
-        Assert.That(() => Array.ForEach(kept, index => members.Add(events[index])), Throws.TypeOf<MalformedHistoryException>().With.Message.EqualTo(expected));
+        Assert.That(
+            () => check.Decide(SearchLimits.Default, CancellationToken.None),
+            Throws.TypeOf<MalformedHistoryException>().With.Message.EqualTo(expected));
     }
 
     [Test]

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
 /// <summary>One member, m, and reads of the scores from 2 to 4 that show nobody.</summary>
-internal sealed class PossibleScoresTests
+internal sealed class RangeReadTests
 {
     private const string Read = "read \"2 4\" -> []";
 
@@ -15,7 +15,8 @@ internal sealed class PossibleScoresTests
 
     [Test]
     public void The_member_and_the_range_are_named() => Assert.That(
-        CallScript.Told("sorted-set", $"add [m 3]; {Read}"), Does.Contain("left-out #3").And.Contain("omits m").And.Contain("range 2 4"));
+        CallScript.Told("sorted-set", $"add [m 3]; {Read}"),
+        Does.StartWith("left-out #1 #3").And.Contain("omits m").And.Contain("range 2 4"));
 
     [TestCase("add [m 1]", false)]
     [TestCase("add [m 2]", true)]
@@ -38,7 +39,7 @@ internal sealed class PossibleScoresTests
     public void A_member_that_was_never_incremented_is_not_at_zero() => Assert.That(CallScript.Told("sorted-set", "incr? m; read \"0 4\" -> []"), Does.Not.Contain("left-out"));
 
     [Test]
-    public void Brute_force_confirms_every_omission_and_finds_few_more([Values] bool isCounted)
+    public void Brute_force_finds_the_same_omissions([Values] bool isCounted)
     {
         var (wrong, found) = (0, 0);
         for (var seed = 0; seed < 2000; seed++)
@@ -52,7 +53,7 @@ internal sealed class PossibleScoresTests
             found += result.Verdict == Verdict.Invalid ? 1 : 0;
         }
 
-        Assert.That(found, Is.GreaterThan(100).And.GreaterThan(wrong * 2 / 3));
+        Assert.That(found, Is.GreaterThan(100).And.EqualTo(wrong));
     }
 
     private static RandomCalls.Invention Invent(Random random, bool isCounted)
