@@ -23,6 +23,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
     private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _lacking = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _unsupported = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _off = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
     private int _equal, _decrypted, _longest, _cases, _skippedCases, _ruledOutCases, _starved;
     private double _caseSteps;
@@ -44,6 +45,8 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
             trials.ForEach(trial => features.Add(trial.Life, trial.Candidate));
             _equal += passed.Count(trial => !trial.Differs);
             _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
+            _off.UnionWith(trials.SelectMany(trial => trial.Candidate[LifeOutcome.NotTested]));
+            _off.Remove(LifeOutcome.Unreached);
             _starved += passed.Count(trial => trial.IsStarved);
             _longest = Math.Max(_longest, trials[^1].Life.Depth);
             _taken.UnionWith(trials.Where(one => !one.Candidate.IsUnsupported).Select(one => one.Life.Step.Name));
@@ -91,6 +94,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         [
             Tier < Tiers.Length ? $"tier {Tier} ({Tiers[Tier]}) is left unfinished, {why}" : null,
             _unsupported.Count > 0 ? $"the build lacks {string.Join(", ", _unsupported)}" : null,
+            _off.Count > 0 ? $"{string.Join(", ", _off)}, whose format is not known" : null,
             _cases < guards.Count && !NeedsAllCases
                 ? $"{guards.Count - _cases} guard cases, which are too slow in containers: compare binaries to run all"
                 : null,

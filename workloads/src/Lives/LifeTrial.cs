@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -8,7 +9,7 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
 {
     public bool Differs => Base is { } old && old != Candidate
         && (old.HasCrashed != Candidate.HasCrashed
-            || LifeOutcome.Fields.Any(name => !old[name].SetEquals(Candidate[name])));
+            || LifeOutcome.Fields.Any(DiffersIn));
 
     public bool IsStarved => Candidate.IsStarved || Base is { IsStarved: true };
 
@@ -23,6 +24,7 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
     /// <summary>What did not happen in a step that has missed its aim, or null. A new crash counts anyway.</summary>
     public string? Missed => Candidate.HasCrashed && Base is { HasCrashed: false }
         ? null
+        : Base is { } old && IsUnreached(old) != IsUnreached(Candidate) ? "one build has a format that is not known"
         : Candidate[LifeOutcome.Missed].Concat(Base?[LifeOutcome.Missed] ?? Candidate[LifeOutcome.Missed])
             .FirstOrDefault();
 
@@ -33,4 +35,26 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
     /// <summary>Whether the candidate has a crash or a violation that no slow machine explains.</summary>
     public bool ShowsHarm =>
         Candidate.HasCrashed || Candidate[LifeOutcome.Violations].Any(found => found != LifeViolations.NotServing);
+
+    public bool DiffersIn(string field) => !Base![field].SetEquals(Candidate[field])
+        && !ListCompared(Base, field).ToHashSet(StringComparer.Ordinal).SetEquals(ListCompared(Candidate, field));
+
+    /// <summary>Lists one side's facts, without those that could not be read on either build.</summary>
+    public IEnumerable<string> ListCompared(LifeOutcome side, string field) => side[field].Where(fact => field switch
+    {
+        LifeOutcome.NotTested => false,
+        LifeOutcome.Rows or LifeOutcome.Registry => !IsOff(BlindChecks.StoreRows),
+        LifeOutcome.Entries => !IsOff(BlindChecks.KeyEntries),
+
+        // These facts name a position by the entry that is logged there.
+        LifeOutcome.Keys or LifeOutcome.Report or LifeOutcome.Header when IsOff(BlindChecks.KeyEntries) =>
+            !fact.Contains(" cutover: ", StringComparison.Ordinal)
+            && !fact.StartsWith("index covers", StringComparison.Ordinal),
+        _ => true,
+    });
+
+    private static bool IsUnreached(LifeOutcome side) => side[LifeOutcome.NotTested].Contains(LifeOutcome.Unreached);
+
+    private bool IsOff(string check) =>
+        Candidate[LifeOutcome.NotTested].Contains(check) || Base?[LifeOutcome.NotTested].Contains(check) == true;
 }

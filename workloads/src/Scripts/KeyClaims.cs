@@ -44,8 +44,9 @@ internal sealed class KeyClaims(StepContext step, DecodedDisk subject)
             if (isRewritten && node == step.Subject && step.State.DamagedUnder is { } key
                 && key != disk.Sidecar?.ActiveStorage)
                 Add(LifeViolations.DamageUnreported, node.Id, $"it finished, but a row under key {key} is damaged");
-            if (node.IsRunning && KeepsRows() && step.State.Parent is { } before
-                && disk.Versions.ListChangesSince(Decode(before.Images[at]).Versions).FirstOrDefault() is { } change)
+            if (node.IsRunning && KeepsRows() && disk.CanReadRows && step.State.Parent is { } before
+                && Decode(before.Images[at]) is { CanReadRows: true } earlier
+                && disk.Versions.ListChangesSince(earlier.Versions).FirstOrDefault() is { } change)
                 Add(LifeViolations.RowChanged, $"the store of {node.Id}", change);
         }
     }

@@ -110,7 +110,7 @@ internal sealed class LifeClient(StepContext step)
             // The first row is intact. A node that does not find it has not seen the others either.
             if (at == 0 && call.IsCompletedSuccessfully && (await call).Value.IsEmpty)
             {
-                step.Lack("a store in which rows can be planted");
+                step.Lack("a store in which rows can be planted", isOfFormat: true);
                 return;
             }
 

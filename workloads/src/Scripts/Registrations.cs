@@ -83,7 +83,7 @@ internal sealed class Registrations(StepContext step)
         using var noKeys = new KeyRing();
         var leader = step.Leader;
         var image = await DiskCopies.CopyAsync(leader.Node, step.State.Images[step.Nodes.IndexOf(leader)], step.Stop);
-        return new DecodedDisk(image, noKeys).Registry is [_, ..] rows
+        return new DecodedDisk(image, noKeys) is { CanReadRows: true, Registry: [_, ..] rows }
             ? rows.Where(row => row.FullNode == node.FullId).GroupBy(row => row.KeyId)
                 .ToDictionary(same => same.Key, same => same.Max(row => (uint)row.LastSeen))
             : null;

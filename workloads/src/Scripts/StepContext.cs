@@ -146,7 +146,10 @@ internal sealed class StepContext(ScriptedCluster cluster, TableSteps table)
     }
 
     /// <summary>Records that the step cannot be taken with this build or driver.</summary>
-    public void Lack(string what) => Outcome.Add(LifeOutcome.Answer, LifeOutcome.Unimplemented).Lacks = what;
+    /// <param name="isOfFormat">Whether the suite's knowledge of the files is at fault, and not the build.</param>
+    public void Lack(string what, bool isOfFormat = false) => Outcome
+        .Add(LifeOutcome.NotTested, isOfFormat || what == State.Lacks ? [LifeOutcome.Unreached] : [])
+        .Add(LifeOutcome.Answer, LifeOutcome.Unimplemented).Lacks = what;
 
     /// <summary>Records that the step has missed its aim, and with it the rest of the life.</summary>
     public void Miss(string why) => State = State with { Missed = State.Missed ?? why };

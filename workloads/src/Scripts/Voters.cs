@@ -122,7 +122,7 @@ internal sealed class Voters(StepContext step)
         {
             var (audit, disk) = step.State.Audit.Add([image]);
             step.Outcome.Add(LifeOutcome.Violations, audit.Check(disk, "", step.Outcome.Evidence.AddProof));
-            if (disk.FindClearEntry() is not { } entry)
+            if (!disk.CanReadEntries || disk.FindClearEntry() is not { } entry)
                 continue;
             step.Outcome.Add(LifeOutcome.Violations, LifeViolations.ClearEntry);
             step.Outcome.Evidence.AddFailure($"the log of {image.Node}", $"a {entry.Kind} entry has no envelope");

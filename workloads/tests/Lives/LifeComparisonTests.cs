@@ -299,6 +299,33 @@ internal sealed class LifeComparisonTests
         };
     }
 
+    [TestCase(LifeOutcome.Rows, BlindChecks.StoreRows, ExpectedResult = Verdict.Valid)]
+    [TestCase(LifeOutcome.Entries, BlindChecks.KeyEntries, ExpectedResult = Verdict.Valid)]
+    [TestCase(LifeOutcome.Keys, BlindChecks.StoreRows, ExpectedResult = Verdict.Invalid)]
+    [TestCase(LifeOutcome.Violations, BlindChecks.StoreRows, ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> Facts_that_cannot_be_read_are_named_and_not_compared(string field, string check)
+    {
+        var blind = When(_ => true, LifeOutcome.NotTested, check);
+        var other = When(life => life.Step.Name == "wait", field, LifeViolations.ClearStore);
+
+        var report = await CompareAsync(Correct, (life, at, outcome) => other(life, at, blind(life, at, outcome)));
+
+        Assert.That(report.NotCompared, Has.One.Contains(check));
+        return report.Verdict;
+    }
+
+    [Test]
+    public async Task An_edit_that_did_not_reach_one_build_is_no_change()
+    {
+        Build unreached = (life, _, outcome) => life.Step.Name != "delete log" ? outcome : outcome
+            .Add(LifeOutcome.NotTested, LifeOutcome.Unreached).Add(LifeOutcome.Answer, LifeOutcome.Unimplemented);
+
+        var report = await CompareAsync(Correct, unreached);
+
+        Assert.That((report.Verdict, report.Differences.Length), Is.EqualTo((Verdict.Valid, 0)));
+        Assert.That(report.NotCompared, Has.One.Contains("a format that is not known"));
+    }
+
     [Test]
     public async Task A_row_that_does_not_decrypt_cannot_be_approved()
     {

@@ -11,10 +11,11 @@ internal sealed class LifeObserverTests
     private static readonly DecodedDisk Disk = RealStore.Decode(RealStore.State);
 
     [Test]
-    public void Encrypted_rows_that_the_life_has_not_written_are_left_out_since_timers_add_some()
+    public void Rows_that_the_life_has_not_written_are_left_out_since_timers_add_some()
     {
         Assert.That(Disk.Rows.Select(row => row.Seal), Has.Some.StartWith("key 1"));
-        Assert.That(ListRows(RealStore.State), Is.EqualTo(["another row: cleartext"]));
+        Assert.That(Disk.Rows.Select(row => row.Seal), Has.Some.EqualTo(DecodedDisk.Clear));
+        Assert.That(ListRows(RealStore.State), Is.Empty);
     }
 
     [Test]

@@ -42,8 +42,7 @@ internal sealed partial class FactChanges(
         _ => false,
     };
 
-    public IEnumerable<LifeChange> List() =>
-        Fields.Where(field => !trial.Base![field].SetEquals(trial.Candidate[field])).SelectMany(Compare);
+    public IEnumerable<LifeChange> List() => Fields.Where(trial.DiffersIn).SelectMany(Compare);
 
     /// <summary>Pairs the named numbers of two facts of one form. True means that the second is higher.</summary>
     private static List<(string Name, bool? IsHigher)> CompareNumbers(string old, string now) =>
@@ -112,7 +111,7 @@ internal sealed partial class FactChanges(
 
     private List<string> ListFacts(LifeOutcome outcome, string field) =>
     [
-        .. outcome[field]
+        .. trial.ListCompared(outcome, field)
             .Where(fact => field switch
             {
                 LifeOutcome.Answer => !StepCourse.IsCallResult(fact),

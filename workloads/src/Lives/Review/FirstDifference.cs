@@ -10,10 +10,9 @@ internal static class FirstDifference
     public static string? Describe(IEnumerable<LifeTrial?> steps) => (
         from trial in steps.OfType<LifeTrial>()
         where trial is { Differs: true, Missed: null }
-        from field in LifeOutcome.Fields.OrderBy(name => name == LifeOutcome.Violations)
+        from field in LifeOutcome.Fields.Where(trial.DiffersIn).OrderBy(name => name == LifeOutcome.Violations)
         let old = trial.Base![field].Except(trial.Candidate[field], StringComparer.Ordinal).ToList()
         let now = trial.Candidate[field].Except(trial.Base![field], StringComparer.Ordinal).ToList()
-        where old.Count + now.Count > 0
         select $"first difference: step {trial.Life.Depth}, {field}: {Contrast(old, now)}").FirstOrDefault();
 
     private static string Contrast(List<string> old, List<string> now) =>
