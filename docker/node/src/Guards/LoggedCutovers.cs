@@ -27,9 +27,7 @@ internal static class LoggedCutovers
         };
         foreach (var entry in entries.TakeWhile(entry => entry.Index <= Math.Min(applied, sidecar.RaftAppliedIndex)))
         {
-            if (entry.Type != EntryType.Normal || !ProposalFraming.IsFramed(entry.Data.Span))
-                continue;
-            var payload = entry.Data.Span[ProposalFraming.HeaderSize..];
+            var payload = ProposalFraming.FindPayload(entry).Span;
             if (payload is [(byte)Opcode.Bootstrap, ..] && BootstrapEntry.Decode(payload) is var first)
                 (active[Purpose.Storage], active[Purpose.Raft]) = (first.StorageDekId, first.RaftDekId);
             if (payload is not [(byte)Opcode.Rotation, ..])

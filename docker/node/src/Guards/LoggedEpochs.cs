@@ -23,8 +23,7 @@ internal static class LoggedEpochs
     {
         foreach (var entry in entries.Where(entry => entry.Index > Math.Max(applied, sidecar.RaftAppliedIndex)))
         {
-            if (entry.Type == EntryType.Normal && ProposalFraming.IsFramed(entry.Data.Span)
-                && IsAhead(entry.Data.Span[ProposalFraming.HeaderSize..], sidecar, keys, node))
+            if (IsAhead(ProposalFraming.FindPayload(entry).Span, sidecar, keys, node))
             {
                 throw new EncryptionException(
                     EncryptionError.LocalEpochRollback, $"log entry {entry.Index} has an epoch that the sidecar lacks");

@@ -45,9 +45,8 @@ public static class SidecarLag
     /// </summary>
     public static bool IsRelevant(Entry entry, ulong cutover, Keystore keys)
     {
-        if (entry.Type != EntryType.Normal || !ProposalFraming.IsFramed(entry.Data.Span))
+        if (ProposalFraming.FindPayload(entry).Span is not [_, ..] payload)
             return false;
-        var payload = entry.Data.Span[ProposalFraming.HeaderSize..];
         if (cutover == 0 || entry.Index <= cutover)
             return OpcodeRange.ChangesSidecar((Opcode)payload[0]);
         try

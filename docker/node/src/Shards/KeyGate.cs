@@ -73,9 +73,7 @@ internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcCl
     private bool HasKeysOf(ulong index) => index <= Math.Max(Index, defaultGroup.Status.AppliedIndex);
 
     private bool Admits(Entry entry) =>
-        entry.Type != EntryType.Normal
-        || !ProposalFraming.IsFramed(entry.Data.Span)
-        || DriftedTags.Swap(entry.Data[ProposalFraming.HeaderSize..]).Span is not [(byte)Opcode.Single, .. var request]
+        DriftedTags.Swap(ProposalFraming.FindPayload(entry)).Span is not [(byte)Opcode.Single, .. var request]
         || Request.Parser.ParseFrom(request).Step is not { } step
         || HasKeysOf(step.EncryptionIndex);
 

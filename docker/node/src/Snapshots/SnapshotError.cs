@@ -4,7 +4,6 @@ namespace Elastickv.Node.Snapshots;
 public enum SnapshotError
 {
     FileCrc,
-    TokenCrc,
     NotFound,
     TooSmall,
     TokenInvalid,

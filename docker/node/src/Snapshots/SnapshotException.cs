@@ -11,7 +11,6 @@ public sealed class SnapshotException(SnapshotError error, string detail) : IOEx
     private static string NameOf(SnapshotError error) => error switch
     {
         SnapshotError.FileCrc => "ErrFSMSnapshotFileCRC",
-        SnapshotError.TokenCrc => "ErrFSMSnapshotTokenCRC",
         SnapshotError.HeaderUnknownMagic => "ErrSnapshotHeaderUnknownMagic",
         SnapshotError.HeaderInvalidLength => "ErrSnapshotHeaderInvalidLength",
         _ => "ErrFSMSnapshot" + error,

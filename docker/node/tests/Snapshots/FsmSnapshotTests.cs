@@ -63,7 +63,7 @@ public sealed class FsmSnapshotTests
             batch.Commit();
         }
 
-        FsmSnapshotReader.Restore(FsmSnapshotReader.Open(_path, new SnapToken(0x1e1, snapshot.Checksum)), other);
+        FsmSnapshotReader.Restore(FsmSnapshotReader.Open(snapshot.Path), other);
         Assert.Multiple(() =>
         {
             Assert.That(other.Get("stale"u8), Is.Null);
@@ -107,12 +107,8 @@ public sealed class FsmSnapshotTests
     }
 
     [Test]
-    public void A_missing_file_or_a_token_checksum_mismatch_is_rejected()
-    {
-        var snapshot = Write(new SnapshotHeader(7, 0));
-        AssertError(() => FsmSnapshotReader.Open(_path, new SnapToken(1, snapshot.Checksum ^ 1)), SnapshotError.TokenCrc);
+    public void A_missing_file_is_rejected() =>
         AssertError(() => FsmSnapshotReader.Open(_directory.File("absent.fsm")), SnapshotError.NotFound);
-    }
 
     [Test]
     public void A_failed_snapshot_write_leaves_no_file()
@@ -156,7 +152,8 @@ public sealed class FsmSnapshotTests
     public void An_upstream_snapshot_matches_its_token()
     {
         var record = SnapFile.Decode(UpstreamFiles.Bytes("0000000000000002-00000000000001e1.snap"));
-        var snapshot = FsmSnapshotReader.Open(UpstreamFiles.Unpack(UpstreamFiles.Snapshot, _directory.Path), record.Token);
+        var snapshot = FsmSnapshotReader.Open(UpstreamFiles.Unpack(UpstreamFiles.Snapshot, _directory.Path));
+        Assert.That(snapshot.Checksum, Is.EqualTo(record.Token.Crc));
         Assert.That(snapshot.Header.RaftEnvelopeCutover, Is.EqualTo(UpstreamFiles.Cutover));
     }
 

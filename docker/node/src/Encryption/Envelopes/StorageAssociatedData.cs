@@ -11,14 +11,18 @@ internal static class StorageAssociatedData
 {
     public const int FixedSize = 6 + ValueHeader.Size;
 
-    public static void Write(
-        Span<byte> destination, byte version, byte flag, uint keyId, ReadOnlySpan<byte> header,
-        ReadOnlySpan<byte> rowKey)
+    /// <summary>Builds the data in <paramref name="scratch"/>, or in a new array if it does not fit there.</summary>
+    public static ReadOnlySpan<byte> Build(
+        Span<byte> scratch, byte version, byte flag, uint keyId, scoped ReadOnlySpan<byte> header,
+        scoped ReadOnlySpan<byte> rowKey)
     {
+        var size = FixedSize + rowKey.Length;
+        var destination = size <= scratch.Length ? scratch[..size] : new byte[size];
         destination[0] = version;
         destination[1] = flag;
         BinaryPrimitives.WriteUInt32BigEndian(destination[2..], keyId);
         header.CopyTo(destination[6..]);
         rowKey.CopyTo(destination[FixedSize..]);
+        return destination;
     }
 }

@@ -11,9 +11,6 @@ public readonly record struct ReadView(IStoreReader Store, ulong Now)
     /// <summary>The view's time in Unix milliseconds.</summary>
     public long NowMs => (long)(Now >> LogicalBits);
 
-    public static ReadView At(IStoreReader store, DateTimeOffset time) =>
-        new(store, (ulong)time.ToUnixTimeMilliseconds() << LogicalBits);
-
     public byte[]? Get(ReadOnlySpan<byte> storeKey) => Store.Get(storeKey, Now);
 
     public IEnumerable<KeyValuePair<byte[], byte[]>> Scan(byte[] prefix) => Store.Scan(prefix, Now);

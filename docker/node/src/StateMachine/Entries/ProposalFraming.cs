@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.StateMachine.Entries;
 
@@ -18,6 +19,10 @@ public static class ProposalFraming
 
     /// <summary>Checks for a valid proposal header followed by a non-empty payload.</summary>
     public static bool IsFramed(ReadOnlySpan<byte> data) => data.Length > HeaderSize && data[0] == Version;
+
+    /// <summary>Returns the payload of an entry; empty if it is no framed proposal.</summary>
+    public static ReadOnlyMemory<byte> FindPayload(Entry entry) =>
+        entry.Type == EntryType.Normal && IsFramed(entry.Data.Span) ? entry.Data[HeaderSize..] : default;
 
     /// <summary>Splits entry data into proposal id and payload.</summary>
     /// <exception cref="InvalidDataException">The data is no framed proposal. The entry was damaged at rest: applying must halt.</exception>
