@@ -79,6 +79,6 @@ internal sealed class NodeLogs(RunRecord run)
         from image in run.Disks
         where image.Node == node && image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
         from file in image.Files
-        where Places.Of(file.Path) == Place.NodeLog
+        where Places.Of(file.KnownPath) == Place.NodeLog
         select (new NodeLog(node, file, run.Timeline), new Finding(RunKinds.Halted, "") { Node = node, Capture = image.Label, File = file.Path });
 }

@@ -63,7 +63,7 @@ internal sealed class CompactionChecker(ulong snapshotCount, ulong retained) : I
     private static List<(DiskFile File, ulong Index)> Indexed(DiskImage image, Place place, string extension) =>
     [
         .. from file in image.Files
-           where Places.Of(file.Path) == place && file.Name.EndsWith(extension, StringComparison.Ordinal)
+           where Places.Of(file.KnownPath) == place && file.Name.EndsWith(extension, StringComparison.Ordinal)
            let digits = file.Name[..^extension.Length].Split('-')[^1]
            let index = ulong.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var number) ? number : (ulong?)null
            where index is not null

@@ -21,11 +21,8 @@ internal static class BlindChecks
     /// <summary>The sidecar and the admin replies agree with the log's key changes.</summary>
     public const string KeyEntries = "keys:log";
 
-    /// <summary>Every row, snapshot, entry or file is of a known kind, and no part is missing or left over.</summary>
-    public const string KnownRows = "known:store", KnownSnapshots = "known:snapshots", KnownEntries = "known:log";
-
-    /// <inheritdoc cref="KnownRows"/>
-    public const string KnownFiles = "known:files";
+    /// <summary>Every row or file is of a known kind, and no file is missing or left over.</summary>
+    public const string KnownRows = "known:store", KnownFiles = "known:files";
 
     /// <summary>Lists each item once. A check that is off keeps its first reason, and all suggested lines.</summary>
     public static IEnumerable<Untested> Merge(IEnumerable<Untested> items) =>

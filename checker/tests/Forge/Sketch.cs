@@ -129,6 +129,15 @@ internal static class Sketch
     /// <summary>Kind and message of each finding, with a question mark for a doubt.</summary>
     public static string[] Said(this IEnumerable<Finding> findings) => [.. findings.Select(found => $"{found.Kind}{(found.IsDoubt ? '?' : ':')} {found.Message}")];
 
+    /// <summary>Asserts that nothing was found, and that an unknown format switched off this check alone.</summary>
+    public static void AssertOff(this CheckResult result, string check)
+    {
+        Assert.That(result.Findings.Said(), Is.Empty);
+        Assert.That(
+            result.NotTested.Where(item => item.Reason == UntestedReason.UnknownFormat).Select(item => item.Name),
+            Is.EqualTo([check]));
+    }
+
     public static string[] Said(this AuditNotes notes) => notes.Result().Findings.Said();
 
     /// <summary>Node, capture, file and key, as far as the finding has them.</summary>

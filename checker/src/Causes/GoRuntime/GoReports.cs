@@ -78,7 +78,7 @@ internal static class GoReports
         from image in run.Disks
         where image.Label is CaptureLabel.Final or CaptureLabel.LeftBehind
         from file in image.Files
-        where Places.Of(file.Path) == Place.NodeLog
+        where Places.Of(file.KnownPath) == Place.NodeLog
         select (new Finding(RunKinds.DataRace, "") { Node = image.Node, Capture = image.Label, File = file.Path },
             new NodeLog(image.Node, file, run.Timeline).Read());
 

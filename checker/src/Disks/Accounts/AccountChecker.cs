@@ -13,7 +13,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Accounts;
 /// <summary>
 /// Classifies every byte of the data folders as parsed by a known format, a harmless leftover of that format, zero, or
 /// unexplained. Unexplained bytes that look random make the result inconclusive, because they could be a value in an
-/// encoding that the cleartext search does not know.
+/// encoding that the cleartext search does not know. So does a large file of an unknown kind in which neither an
+/// envelope nor a value is found.
 /// </summary>
 internal sealed class AccountChecker : IConcurrentChecker
 {
@@ -28,7 +29,8 @@ internal sealed class AccountChecker : IConcurrentChecker
     {
         var notes = new AuditNotes(Name, run.ListsAllFindings);
         var moments = new CaptureMoments(run);
-        var claims = new FileClaims(isRun: run.History.Count > 0, notes);
+        var claims = new FileClaims(notes);
+        var lower = new LowerLayers(run, notes, cancellationToken);
         foreach (var image in run.Disks)
         {
             claims.FindStores(image);
@@ -39,7 +41,7 @@ internal sealed class AccountChecker : IConcurrentChecker
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 DiskWalk.Guard(image, notes, file.Path, () =>
-                    Account(image, file, moments.IsLast(image), claims, notes));
+                    Account(image, file, moments.IsLast(image), claims, lower, notes));
             }
         }
 
@@ -52,12 +54,19 @@ internal sealed class AccountChecker : IConcurrentChecker
     /// </summary>
     private static bool IsOfDataFolder(DiskFile file) => Places.Of(file) is not (Place.NodeLog or Place.Dump);
 
-    private static void Account(DiskImage image, DiskFile file, bool isLast, FileClaims claims, AuditNotes notes)
+    private static void Account(
+        DiskImage image, DiskFile file, bool isLast, FileClaims claims, LowerLayers lower, AuditNotes notes)
     {
         if (!IsOfDataFolder(file))
         {
-            if (Places.Of(file.Path) == Place.NodeLog && !RowSources.IsPebbleLog(file))
-                claims.TryCheck(image, file);
+            if (Places.Of(file.KnownPath) == Place.NodeLog && !RowSources.IsPebbleLog(file))
+                claims.TryCheck(image, file, out _);
+            return;
+        }
+
+        if (file.UnknownFormat is not null && Places.Of(file.KnownPath) is not (Place.Store or Place.RaftLog))
+        {
+            lower.RequireOpened(image, file, file.Length);
             return;
         }
 
@@ -75,8 +84,16 @@ internal sealed class AccountChecker : IConcurrentChecker
             part.Add(file, start, end);
             notes.Count("zeros", end - start - part.Length);
             notes.Count("unexplained", part.Length);
-            if (end - start == file.Length && part.Length > 0 && claims.TryCheck(image, file))
+            var unlisted = 0L;
+            if (end - start == file.Length && part.Length > 0 && claims.TryCheck(image, file, out unlisted))
                 return;
+            if (unlisted > 0)
+            {
+                // People leave their notes on the disks of an audit.
+                if (part.LooksRandom || lower.IsRun)
+                    lower.RequireOpened(image, file, unlisted);
+                return;
+            }
             // A disk that was captured in the midst of a run may show what was just being written.
             if (part.Length >= ShortestPart && part.LooksRandom && isLast)
                 notes.Doubt(EvidenceKinds.BytesUnexplained, image.Node, kind => Unexplained(kind, image, file, part));

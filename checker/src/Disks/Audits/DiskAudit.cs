@@ -28,7 +28,13 @@ public static class DiskAudit
         new AccountChecker(),
     ];
 
-    /// <summary>Runs every disk checker and returns the results in report order.</summary>
-    public static ImmutableArray<CheckResult> Run(RunRecord run, CancellationToken cancellationToken) =>
-        [.. Checkers.Select(checker => checker.Check(run, cancellationToken))];
+    /// <summary>
+    /// Runs every disk checker and returns the results in report order. Unlike a checker alone, this first switches off
+    /// the checks whose formats the disks do not have.
+    /// </summary>
+    public static ImmutableArray<CheckResult> Run(RunRecord run, CancellationToken cancellationToken)
+    {
+        var controlled = FormatControl.Apply(run);
+        return [.. Checkers.Select(checker => checker.Check(controlled, cancellationToken))];
+    }
 }

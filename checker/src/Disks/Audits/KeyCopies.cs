@@ -24,7 +24,7 @@ internal static class KeyCopies
 
     /// <summary>Lists the keys in the files that are sidecars or plain copies of one.</summary>
     public static IEnumerable<WrappedKey> ListInSidecars(DiskImage image) => image.Files
-        .Where(file => Places.Of(file.Path) is Place.Sidecar or Place.Other && file.Length < MaximumSidecarBytes)
+        .Where(file => Places.Of(file.KnownPath) is Place.Sidecar or Place.Other && file.Length < MaximumSidecarBytes)
         .SelectMany(file => WrappedKey.In(SidecarReader.Read(file, out _)));
 
     /// <summary>Returns each file that holds any of the wraps, with the ids of their keys.</summary>

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -119,9 +120,10 @@ internal sealed class KeyOperationRules(
         var former = known.Union(KeyCopies.ListInSidecars(_image))
             .Where(key => IsGone(key.Id) || (isRewrapped && IsUnder(run.Kek, key.Wrapped)))
             .ToList();
-        var searched = _image.Files.RemoveAll(file => !namesAllowed && KeyCopies.AreAllowedIn(file.Path));
+        var searched = _image.Files.RemoveAll(file => !namesAllowed && KeyCopies.AreAllowedIn(file.KnownPath));
         var copies = KeyCopies.Find(_image with { Files = searched }, former)
-            .ToLookup(copy => KeyCopies.AreAllowedIn(copy.File));
+            .ToLookup(copy => KeyCopies.AreAllowedIn(
+                searched.FirstOrDefault(file => file.Path == copy.File)?.KnownPath ?? copy.File));
         foreach (var (file, keys) in copies[false])
         {
             var variant = keys.Exists(IsGone) ? "retired key" : "old KEK";
@@ -151,10 +153,10 @@ internal sealed class KeyOperationRules(
     {
         foreach (var live in new RaftGroups(run).All.Select(group => LiveData.Of(group.Run.Disks[0])))
         {
-            if (live.Store is null)
-                notes.Doubt(DescribeUnread(_image, "store"));
-            else
+            if (live.Store is not null)
                 yield return live;
+            else if (!RowSources.AreUnknown(run.Disks, Place.Store))
+                notes.Doubt(DescribeUnread(_image, "store"));
         }
     }
 

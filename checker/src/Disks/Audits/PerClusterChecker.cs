@@ -32,7 +32,8 @@ internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = nu
         {
             NotTested = results.Count == 0
                 ? [new Untested(UntestedReason.NotApplicable, Name, "there are only backups, and no node's disk")]
-                : [.. results.SelectMany(result => result.NotTested).DistinctBy(gap => (gap.Reason, gap.Name))],
+                : [.. BlindChecks.Merge(results.SelectMany(one => one.NotTested))
+                    .DistinctBy(gap => (gap.Reason, gap.Name))],
         };
     }
 

@@ -50,7 +50,9 @@ internal sealed class OldCleartext
         group file by file.Image.QualifiedNode into node
         let last = node.Where(file => file.Image == node.First().Image)
             .OrderBy(file => file.Path, StringComparer.Ordinal).ToList()
-        let places = last.GroupBy(file => Places.Of(file.Path), (place, files) =>
+        let places = last.GroupBy(
+            file => Places.Of(file.Image.Files.FirstOrDefault(one => one.Path == file.Path)?.KnownPath ?? file.Path),
+            (place, files) =>
             $"{Remedies[place]} would remove "
             + string.Join(" and ", files.Select(file => $"{file.Count} values in {file.Path}")))
         orderby node.Key

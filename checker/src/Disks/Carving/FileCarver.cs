@@ -18,7 +18,8 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
     private const int WindowSize = 1 << 20, MostLayers = 4, ShortestWord = Envelope.Overhead * 4 / 3;
 
     private readonly UnpackBudget _budget = new();
-    private readonly bool _mayHoldText = Places.Of(whole.Path) is not (Place.Store or Place.RaftLog or Place.Snapshots);
+    private readonly bool _mayHoldText =
+        Places.Of(whole.KnownPath) is not (Place.Store or Place.RaftLog or Place.Snapshots);
     private long _textOffset;
     private int _depth;
 

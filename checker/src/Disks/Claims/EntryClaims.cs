@@ -12,7 +12,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Claims;
 /// </summary>
 internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
 {
-    private readonly HashSet<(string Prefix, bool IsAdded)> _reported = [];
+    /// <summary>Whether the log has an unknown entry, which may even overwrite a version.</summary>
+    public bool HasUnlisted => log.HasUnlisted;
 
     /// <summary>
     /// Returns a message suffix that cites the user's format declarations which a mismatched row may contradict. Empty
@@ -44,23 +45,12 @@ internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
             return true;
         }
 
-        if (lines.Find(line => line.Place is null) is not { } unlisted)
-            return false;
-        var prefix = RowSample.FindPrefix(row);
-        if (_reported.Add((prefix, isAdded)))
+        if (isAdded && lines.Find(line => line.Place is null) is { } unlisted)
         {
-            var message = $"the rows under {prefix} on {state.Node} are not those that the requests in its log write, "
-                + "but the log also has entries that the suite does not know"
-                + (isAdded ? "" : $"; if one is meant to remove them, add {prefix} to the \"writes\" of its line");
-            notes.Doubt(new Finding(EvidenceKinds.FormatVersion, message)
-            {
-                Node = state.Node,
-                Capture = state.Label,
-                File = state.File,
-                Addition = isAdded ? unlisted with { Writes = [prefix] } : null,
-            });
+            var line = unlisted with { Writes = [RowSample.FindPrefix(row)] };
+            notes.SwitchOff(BlindChecks.LoggedRows, new("some entries of the Raft log", line));
         }
 
-        return true;
+        return HasUnlisted;
     }
 }

@@ -2,42 +2,44 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
 /// <summary>
 /// Reports files and stores missing from the format inventory, and checks listed files against their size limits.
 /// </summary>
-/// <param name="isRun">Whether only the nodes wrote to the disks. People leave files on those of an audit.</param>
-internal sealed class FileClaims(bool isRun, AuditNotes notes)
+internal sealed class FileClaims(AuditNotes notes)
 {
     private readonly Dictionary<InventoryLine, MetadataSize> _listed = [];
-    private readonly Dictionary<(string Node, string Name), (MetadataSize Size, DiskImage Image, string Path)>
-        _unlisted = [];
+    private readonly Dictionary<string, MetadataSize> _unlisted = new(StringComparer.Ordinal);
 
     public void FindStores(DiskImage image)
     {
-        foreach (var folder in image.Files.Select(ListedPaths.StoreOf).OfType<string>()
-            .Distinct(StringComparer.Ordinal))
+        foreach (var folder in image.Files.Where(file => file.KnownPath == file.Path).Select(ListedPaths.StoreOf)
+            .OfType<string>().Distinct(StringComparer.Ordinal))
         {
-            if (ListedPaths.Find(Topic.Store, folder) is null && ListedPaths.Generalize(folder) is { } name)
-                Report(image, folder, new Unlisted($"the store {name}", new InventoryLine(Topic.Store, [name])));
+            if (ListedPaths.Find(Topic.Store, folder) is null && ListedPaths.Generalize(folder) is { } name
+                && FolderMarks.HasAny(image))
+                notes.SwitchOff(BlindChecks.KnownFiles, new($"the store {name}", new(Topic.Store, [name])));
         }
     }
 
     /// <summary>Checks a file of unknown format against the format inventory.</summary>
-    /// <returns>Whether the file is dealt with, so its bytes need no other explanation.</returns>
-    public bool TryCheck(DiskImage image, DiskFile file)
+    /// <param name="unlisted">The disk's bytes in unlisted files of this name; 0 for any other file.</param>
+    /// <returns>Whether a line limits the file's size, so that its bytes need no other explanation.</returns>
+    public bool TryCheck(DiskImage image, DiskFile file, out long unlisted)
     {
+        unlisted = 0;
         var path = $"{ListedPaths.FolderOf(file)}/{file.Name}";
         var disk = (image.QualifiedNode, image.Label, Places.GroupOf(path));
         if (ListedPaths.Find(Topic.File, path) is not { } line)
         {
             if (ListedPaths.Generalize(path) is not { } name || !FolderMarks.HasAny(image))
                 return false;
-            _unlisted.TryAdd((image.Node, name), (new(), image, file.Path));
-            _unlisted[(image.Node, name)].Size.Add(disk, path, file.Length);
-            return isRun;
+            _unlisted.TryAdd(name, new());
+            unlisted = _unlisted[name].Add(disk, path, file.Length);
+            return false;
         }
 
         if (line.MaxBytes is not { } limit)
@@ -53,17 +55,7 @@ internal sealed class FileClaims(bool isRun, AuditNotes notes)
     /// <summary>Reports the unlisted files, after all were seen.</summary>
     public void Close()
     {
-        foreach (var ((_, name), (size, image, path)) in _unlisted)
-            Report(image, path, size.Describe($"the file {name}", new InventoryLine(Topic.File, [name])));
-    }
-
-    private void Report(DiskImage image, string path, Unlisted format)
-    {
-        if (!FolderMarks.HasAny(image))
-            return;
-        if (isRun)
-            notes.UnknownFormat(image, path, 0, format);
-        else
-            notes.NotApplicable("other-files", $"{path} of {image.Node} is unknown, so it was only searched");
+        foreach (var (name, size) in _unlisted)
+            notes.SwitchOff(BlindChecks.KnownFiles, size.Describe($"the file {name}", new(Topic.File, [name])));
     }
 }

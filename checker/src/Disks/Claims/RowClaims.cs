@@ -1,8 +1,10 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
@@ -13,8 +15,7 @@ internal sealed class RowClaims(AuditNotes notes)
 {
     private const int MostPrefixes = 100;
 
-    private readonly Dictionary<string, (RowSample Sample, RowSource Source, long Offset)> _unlisted =
-        new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RowSample> _unlisted = new(StringComparer.Ordinal);
 
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
     private readonly Dictionary<InventoryLine, MetadataSize> _sizes = [];
@@ -32,7 +33,8 @@ internal sealed class RowClaims(AuditNotes notes)
         {
             if (isLive && !ReferenceEquals(layout, _last))
                 _used.Add((_last = layout).Prefix);
-            if (isLive && layout.Line.Place is not null && FindBreach(source, layout, row, plain) is { } breach)
+            if (isLive && layout.Line.Place is not null && source.File.UnknownFormat is null
+                && FindBreach(source, layout, row, plain) is { } breach)
             {
                 var name = PrintableKey.Of((row.HasTimestamp ? row.UserKey : row.Key).Span);
                 notes.WrongClaim(source.Image, source.File.Path, layout.Line, $"the row {name} {breach}");
@@ -43,22 +45,24 @@ internal sealed class RowClaims(AuditNotes notes)
             var key = Encoding.Latin1.GetString((isVersion ? row.UserKey : row.Key).Span);
             var prefix = RowSample.FindPrefix(key);
             if (!_unlisted.TryGetValue(prefix, out var seen) && _unlisted.Count < MostPrefixes)
-                _unlisted[prefix] = seen = (new RowSample(prefix, isVersion), source, row.Offset);
-            if (!isVersion && seen.Sample is { } sample)
-                AddSize(sample.Size, source, row, prefix);
+                _unlisted[prefix] = seen = new RowSample(prefix, isVersion);
+            if (!isVersion && seen is not null && AddSize(seen.Size, source, row, prefix) > MetadataSize.Harmless
+                && row.Value.Span is not [RowHeader.SealedLive, ..])
+            {
+                var format = new Unlisted($"large rows under {PrintableText.Of(prefix)} without an envelope");
+                notes.UnknownFormat(source.Image, source.File.Path, row.Offset, format);
+            }
+
             if (isLive)
-                seen.Sample?.AddValue(key, plain);
+                seen?.AddValue(key, plain);
         }
     }
 
     /// <summary>Reports each row key prefix that the format inventory lacks. Call after all rows are checked.</summary>
     public void Close()
     {
-        foreach (var (prefix, (sample, source, offset)) in _unlisted)
-        {
-            var format = sample.Describe(_used);
-            notes.UnknownFormat(source.Image, source.File.Path, offset, format);
-        }
+        foreach (var sample in _unlisted.Values)
+            notes.SwitchOff(BlindChecks.KnownRows, sample.Describe(_used));
     }
 
     /// <summary>

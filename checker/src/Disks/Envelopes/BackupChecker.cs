@@ -20,10 +20,11 @@ internal sealed class BackupChecker : IChecker
         var notes = new AuditNotes(Name, run.ListsAllFindings);
         using var keys = new DiskKeys(run);
         var rows = new Lazy<RowAuditor>(() => CreateAuditor(run, keys, notes));
+        var added = new AddedStores(run, rows, notes);
         foreach (var image in run.Disks)
         {
             var isBackup = ClusterDisks.IsBackup(image);
-            AddedStores.Check(image, rows, notes);
+            added.Check(image);
             foreach (var dump in LogicalDump.FindAll(image))
                 DiskWalk.Guard(image, notes, dump.Folder, () => CheckDump(run, image, dump, notes));
             foreach (var file in image.Files)
@@ -33,7 +34,7 @@ internal sealed class BackupChecker : IChecker
                 {
                     if (OffloadManifest.IsManifest(file))
                         CheckManifest(image, file, notes);
-                    else if (Backups.IsSnapshot(file) || (isBackup && Places.Of(file.Path) == Place.Snapshots))
+                    else if (Backups.IsSnapshot(file) || (isBackup && Places.Of(file.KnownPath) == Place.Snapshots))
                         CheckSnapshot(new CopiedSnapshotRows(image, file), rows.Value, notes, cancellationToken);
                 });
             }
@@ -41,7 +42,8 @@ internal sealed class BackupChecker : IChecker
 
         if (rows.IsValueCreated)
             rows.Value.Claims.Close();
-        if (rows.IsValueCreated && notes.Counted("sealed-rows") == 0 && run.PhasesReached.Contains(Phase.Phase1)
+        if (rows.IsValueCreated && notes.Counted("sealed-rows") + notes.Counted("opened-rows") == 0
+            && run.PhasesReached.Contains(Phase.Phase1)
             && run.Disks.All(ClusterDisks.IsBackup))
         {
             notes.Doubt(new Finding(
@@ -65,6 +67,13 @@ internal sealed class BackupChecker : IChecker
     private static void CheckSnapshot(
         CopiedSnapshotRows source, RowAuditor rows, AuditNotes notes, CancellationToken cancellationToken)
     {
+        UnknownPlaces.Name(source.File, notes);
+        if (source.File.UnknownFormat is not null)
+        {
+            rows.CheckEnvelopes(source);
+            return;
+        }
+
         notes.Count("row-files");
         notes.Count("backup-snapshots");
         notes.NotApplicable(

@@ -151,13 +151,20 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
     private void CheckFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
     {
-        var decoded = DecodedEntry.Inspect(plain);
+        var decoded = entry.HasUnknownPayload ? default : DecodedEntry.Inspect(plain);
         if (decoded.SkippedField is { } field)
             notes.NotApplicable("new-fields", $"{field.What} is unknown, and was skipped; to list it: {field.Line}");
-        if (decoded.Unlisted is not null || decoded.Claim?.Writes is [_, ..])
+        if (entry.HasUnknownPayload || decoded.Unlisted is not null || decoded.Claim?.Writes is [_, ..])
             notes.Count(Undecoded);
-        if (decoded.Unlisted is { } format)
+        if (decoded.Unlisted is not { } format)
+            return;
+
+        // A new kind of key change is new cryptography, which the first layer cannot vouch for.
+        if (EntryFormat.IsEncryption(plain))
             notes.UnknownFormat(image, entry.File, entry.Offset, format);
+        notes.SwitchOff(BlindChecks.LoggedRows, format with { What = $"{format.What} in the Raft log" });
+        if (entry.Index == keys.StorageCutover || entry.Index == keys.RaftCutover)
+            notes.SwitchOff(BlindChecks.KeyEntries, new("the entry of a cutover"));
     }
 
     private bool OpensAsRaft(Envelope envelope) =>

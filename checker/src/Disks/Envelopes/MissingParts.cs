@@ -29,6 +29,9 @@ internal sealed class MissingParts(
     /// </summary>
     private const ulong InFlight = 64;
 
+    /// <summary>The disks of the run. A marker that none of them has in a known form has a new format.</summary>
+    public IReadOnlyList<DiskImage> Disks { get; init; } = [];
+
     /// <param name="log">Its Raft log, read to its end.</param>
     /// <param name="applied">The highest index that its store notes as applied, 0 if it has none.</param>
     /// <param name="snapshot">The highest applied index in its snapshots.</param>
@@ -38,7 +41,7 @@ internal sealed class MissingParts(
             return;
         foreach (var mark in FolderMarks.Missing(image))
             Missing(image, mark);
-        if (!image.Files.Any(file => Places.Of(file.Path) == Place.Store))
+        if (!Places.Has(image, Place.Store))
             Missing(image, "its store (fsm.db)");
         if (log.Files.Count == 0)
             Missing(image, "its Raft log (wal)");
@@ -70,9 +73,12 @@ internal sealed class MissingParts(
         if (duties.IsSettled(image) && applied > 0 && applied + InFlight + (writes?.IdleBetween(applied, known) ?? 0) < known)
             Missing(image,
                 $"its store's writes after index {applied} (its committed log or its snapshots reach index {known})");
-        if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotToken.Of(file)?.Index == log.NewestSnapshot))
+        if (log.NewestSnapshot <= 1 || FolderMarks.HasOtherNames(image))
+            return;
+        var token = $"-{log.NewestSnapshot:x16}{DataPaths.TokenExtension}";
+        if (!image.Files.Any(file => file.Name.EndsWith(token, StringComparison.Ordinal)))
             Missing(image, $"the Raft snapshot at index {log.NewestSnapshot}, which its log refers to");
-        else if (log.NewestSnapshot > 1 && !image.Files.Any(file => SnapshotFile.IndexOf(file) == log.NewestSnapshot))
+        else if (!image.Files.Any(file => SnapshotFile.IndexOf(file) == log.NewestSnapshot))
             Missing(image, $"the store snapshot at index {log.NewestSnapshot}, which its Raft snapshot refers to");
     }
 
@@ -88,7 +94,9 @@ internal sealed class MissingParts(
     private void CheckSmallFile(DiskImage image, DiskFile file)
     {
         if (SmallFiles.FindUnlisted(file) is { } format)
-            notes.UnknownFormat(image, file.Path, 0, format);
+            notes.SwitchOff(BlindChecks.KnownFiles, format);
+        else if (SmallFiles.IsDamaged(file) && HasOnlyUnknown(file.Name))
+            notes.SwitchOff(BlindChecks.KnownFiles, new($"the content of {file.Name}"));
         else if (SmallFiles.IsDamaged(file) || PebbleFolder.IsDamaged(file))
             notes.Doubt(
                 new Finding(
@@ -100,6 +108,9 @@ internal sealed class MissingParts(
                     File = file.Path,
                 });
     }
+
+    private bool HasOnlyUnknown(string name) => Disks.Count > 0
+        && Disks.SelectMany(image => image.Files).Where(file => file.Name == name).All(SmallFiles.IsDamaged);
 
     private void Missing(DiskImage image, string what) =>
         notes.Doubt(new Finding(EvidenceKinds.PartMissing, $"the disk of {image.Node} ({image.Label}) is missing {what}: that part was not checked") { Node = image.Node, Capture = image.Label });

@@ -18,7 +18,7 @@ internal sealed class RaftGroups
     public RaftGroups(RunRecord run)
     {
         var views = run.Disks.SelectMany(image => image.Files)
-            .Where(file => Places.Of(file.Path) is Place.RaftLog or Place.Store or Place.Snapshots)
+            .Where(file => Places.Of(file.KnownPath) is Place.RaftLog or Place.Store or Place.Snapshots)
             .Select(GroupOf)
             .Distinct()
             .DefaultIfEmpty()
@@ -76,7 +76,7 @@ internal sealed class RaftGroups
     {
         // What cannot be read here is reported when the group is checked.
         var ignored = new AuditNotes();
-        var isFound = false;
+        var isFound = RowSources.AreUnknown(group.Run.Disks, Place.Store);
         foreach (var image in group.Run.Disks)
         {
             DiskWalk.Rows(image, ignored, source =>

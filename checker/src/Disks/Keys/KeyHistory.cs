@@ -47,7 +47,7 @@ internal sealed class KeyHistory
     /// <summary>Adds the key changes of the default group's log that the ring can decrypt.</summary>
     public void AddLog(DiskImage image, KeyRing ring)
     {
-        var log = image.Files.Where(file => Places.Of(file.Path) == Place.RaftLog)
+        var log = image.Files.Where(file => Places.Of(file.KnownPath) == Place.RaftLog)
             .GroupBy(file => Places.GroupOf(file.Path) ?? 1).Where(group => group.Key > 0).MinBy(group => group.Key);
         if (log is null)
             return;

@@ -77,7 +77,7 @@ internal sealed class NodeIdentities
     {
         foreach (var file in image.Files)
         {
-            var parts = file.Path.Split('/');
+            var parts = file.KnownPath.Split('/');
             var wal = Array.IndexOf(parts, DataPaths.Wal);
             if (wal < 1)
                 continue;

@@ -75,7 +75,7 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         var (found, rules) = (new HashSet<string>(StringComparer.Ordinal), new PlacementRules(Phases));
         var keys = ListKeys(Sidecars).Select(key => Unwrap(Convert.FromBase64String(key.Wrapped))).OfType<byte[]>()
             .Concat(Keks.Select(kek => kek.ToArray())).SelectMany(Spell).ToList();
-        var contents = disk.Image.Files.Select(file => (file.Path, Places.Of(file.Path), file.ReadContent()))
+        var contents = disk.Image.Files.Select(file => (file.Path, Places.Of(file.KnownPath), file.ReadContent()))
             .Concat(disk.Rows.Where(row => row.Seal == DecodedDisk.Clear)
                 .Select(row => ("a row of the store", Place.Store, (ReadOnlyMemory<byte>)row.Plain)))
             .Append(("the output", Place.NodeLog, Encoding.UTF8.GetBytes(output)));

@@ -17,7 +17,8 @@ internal sealed class KeyEntries
         var isOpen = OpenedEntries.TryPlain(entry, keys, out var plain);
         if (isOpen && EntryFormat.IsEncryption(plain))
             All.Add(entry);
-        if (OpenedEntries.UnknownFraming(entry, keys) is not null || (isOpen && EntryFormat.Unknown(plain) is not null))
+        if (entry.HasUnknownPayload || OpenedEntries.UnknownFraming(entry, keys) is not null
+            || (isOpen && EntryFormat.Unknown(plain) is not null))
             FirstUnknown = Math.Min(FirstUnknown, entry.Index);
     });
 

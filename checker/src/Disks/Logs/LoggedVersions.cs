@@ -75,6 +75,9 @@ internal sealed class LoggedVersions
     /// </summary>
     public Dictionary<string, (InventoryLine Line, ulong First)> Undecoded { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Whether an entry has an unknown format, and so may have done anything.</summary>
+    public bool HasUnlisted { get; private set; }
+
     /// <summary>Whether any of the entries may have written a version.</summary>
     public bool MayHaveWritten(StoredRow row)
     {
@@ -100,9 +103,11 @@ internal sealed class LoggedVersions
     {
         if (entry.Type != 0 || entry.Data.IsEmpty)
             return true;
+        HasUnlisted |= entry.HasUnknownPayload;
         if (!OpenedEntries.TryPlain(entry, keys, out var plain))
             return false;
         var decoded = DecodedEntry.Inspect(plain);
+        HasUnlisted |= decoded.Unlisted is not null;
         if (decoded.Unlisted is { Line: null or { Topic: not Topic.Entry } })
             return false;
         if ((decoded.Unlisted?.Line ?? decoded.Claim) is { Names: [var name, ..] } line

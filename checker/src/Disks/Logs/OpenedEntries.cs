@@ -15,7 +15,8 @@ internal static class OpenedEntries
 
     /// <summary>Whether an entry has a format that is not known, at any level: it may have done anything.</summary>
     public static bool IsOfUnknownFormat(WalEntry entry, DiskKeys keys) =>
-        UnknownFraming(entry, keys) is not null || (TryPlain(entry, keys, out var plain) && EntryFormat.Unknown(plain) is not null);
+        entry.HasUnknownPayload || UnknownFraming(entry, keys) is not null
+        || (TryPlain(entry, keys, out var plain) && EntryFormat.Unknown(plain) is not null);
 
     /// <summary>Whether an entry is encrypted under a retired key of which no record remains.</summary>
     public static bool HasLostItsKey(WalEntry entry, DiskKeys keys) =>
@@ -51,6 +52,8 @@ internal static class OpenedEntries
     public static bool TryPlain(WalEntry entry, DiskKeys keys, out ReadOnlySpan<byte> plain)
     {
         plain = default;
+        if (entry.HasUnknownPayload)
+            return false;
         if (entry.Type != 0 || !RaftPayload.TryParse(entry.Data, out var payload) || payload.Framing != RaftPayload.Proposal)
             return false;
         plain = payload.Body.Span;

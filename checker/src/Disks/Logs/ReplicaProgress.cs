@@ -74,7 +74,7 @@ internal sealed class ReplicaProgress
         var index = 0UL;
         DiskWalk.Rows(_image, new AuditNotes(), source =>
         {
-            if (Places.Of(source.File.Path) == Place.Store)
+            if (Places.Of(source.File.KnownPath) == Place.Store)
                 index = Math.Max(index, source.Survey().HighestApplied);
         });
         return index;

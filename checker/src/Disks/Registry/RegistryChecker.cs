@@ -65,9 +65,11 @@ internal sealed class RegistryChecker : IChecker
         rules.JudgeUnlogged(states, writers, LoggedVersions.Of(run, keys, CommittedLog.Of(run)));
         foreach (var image in run.Disks)
             rules.JudgeLog(image);
-        JudgeRest(run, keys, writers, rules, notes);
         foreach (var finding in KeptEpochs.Check(run.Timeline))
             notes.Violation(finding);
+        if (RowSources.AreUnknown(run.Disks, Place.Store))
+            return notes.Result();
+        JudgeRest(run, keys, writers, rules, notes);
         if (run.PhasesReached.Contains(Phase.Bootstrapped) && notes.Counted("registry-rows") == 0)
             notes.Doubt(new Finding(EvidenceKinds.ControlDark,
                 "positive control not found: keys were bootstrapped, but no disk has a writer registry row"));

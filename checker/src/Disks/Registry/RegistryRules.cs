@@ -131,7 +131,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             foreach (var row in state.Rows.Values.Where(row =>
                 writers.BroughtAt(row.KeyId) is { } brought
                 && brought <= state.Index
-                && log.HasAll(brought, reach)
+                && log.HasAll(brought, reach) && !log.HasUnlisted
                 && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)
                 && !IsCarriedOver(row, brought)))
                 Found(state, row, KeyStateKinds.RegistryNotLogged,

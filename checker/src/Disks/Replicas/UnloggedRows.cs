@@ -53,8 +53,8 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
             if (Claims?.Explain(state, PrintableKey.Of(row.UserKey.Span), isAdded: true) == true)
                 continue;
             if (row.IsUnlisted && !logged.Value.Contains(UnlistedRows.FindPrefix(row)))
-                UnlistedRows.ReportLocal(state, row, notes);
-            else if (!UnlistedRows.TryReportDifference(state, row, notes))
+                UnlistedRows.ReportLocal(row, notes);
+            else if (!UnlistedRows.TryReportDifference(row, notes))
                 Found(state, row, since);
         }
     }

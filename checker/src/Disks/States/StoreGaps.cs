@@ -15,7 +15,7 @@ internal static class StoreGaps
         var flushed = PebbleFolder.FlushedLogs(image);
         foreach (var file in image.Files
             .Where(file =>
-                Places.Of(file.Path) == Place.Store && RowSources.IsPebbleLog(file) && !flushed.Contains(file))
+                Places.Of(file.KnownPath) == Place.Store && RowSources.IsPebbleLog(file) && !flushed.Contains(file))
             .OrderBy(file => file.Name, StringComparer.Ordinal))
         {
             foreach (var batch in new LogFile(file).Batches().Where(batch => batch.Count > 0))

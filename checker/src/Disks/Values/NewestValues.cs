@@ -58,9 +58,6 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
                 newest[opened.Key] = (row, opened.Value);
         }
 
-        // Without any known string, rows with an unlisted prefix may hold them all, under names of any form.
-        if (unread.Count > 0 && newest.Values.All(one => one.Row.Header.IsTombstone))
-            unread.UnionWith(written.ObservedKeys);
         unread.UnionWith(locks.Strings.Concat(newest.Keys.Where(HasMoved)));
         ledger.Close(newest.Keys.Where(key => !unread.Contains(key)), horizon, retained);
         if (locks.HasParts)

@@ -80,18 +80,30 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
                 { Node = image.Node, Capture = image.Label, File = file });
     }
 
+    /// <summary>Records that one of the <see cref="BlindChecks"/> is off, and why. The first reason is kept.</summary>
+    public void SwitchOff(string check, Unlisted format)
+    {
+        var at = _notTested.FindIndex(item => item.Name == check);
+        if (at < 0)
+            _notTested.Add(new(UntestedReason.UnknownFormat, check, $"the suite cannot read {format.What}"));
+        if (format.Line is { } line && _unknownFormats.Add((check, $"{line}")))
+        {
+            at = at < 0 ? _notTested.Count - 1 : at;
+            _notTested[at] = _notTested[at] with { Lines = _notTested[at].Lines.Add(line) };
+        }
+    }
+
     /// <summary>
-    /// Records an inconclusive finding, once per node, for a format that is not in the format inventory.
+    /// Records an inconclusive finding, once per node, for an unknown version of an envelope or a container. The first
+    /// two layers need those, so no verdict can do without them.
     /// </summary>
     public void UnknownFormat(DiskImage image, string file, long offset, Unlisted format, string? kind = null)
     {
         Count("unknown-formats");
         if (!_unknownFormats.Add((image.Node, format.What)))
             return;
-        var message = format.Line?.Topic is Topic.File or Topic.Store or Topic.Row
-            ? $"{image.Node} has {format.What}, which the suite does not know"
-            : $"{file} of {image.Node} uses {format.What}, which this suite does not support, so its contents were "
-                + "not checked";
+        var message = $"{file} of {image.Node} uses {format.What}, which this suite does not support, so its contents "
+            + "were not checked";
         Doubt(new Finding(kind ?? EvidenceKinds.FormatVersion, message)
         {
             Node = image.Node,

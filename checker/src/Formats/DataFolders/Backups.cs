@@ -20,12 +20,12 @@ internal static class Backups
     /// <summary>Whether some files include a Raft log, a store or a node's own snapshots.</summary>
     /// <exception cref="IOException">A file cannot be read.</exception>
     public static bool HasNodeData(IReadOnlyCollection<DiskFile> files) =>
-        files.Any(file => Places.Of(file.Path) is Place.RaftLog or Place.Store or Place.Snapshots)
+        files.Any(file => Places.Of(file.KnownPath) is Place.RaftLog or Place.Store or Place.Snapshots)
         && !IsPreparedFolder(files);
 
     /// <summary>Whether a file is a finished snapshot outside <c>fsm-snap</c>.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    internal static bool IsSnapshot(DiskFile file) => Places.Of(file.Path) == Place.Other
+    internal static bool IsSnapshot(DiskFile file) => Places.Of(file.KnownPath) == Place.Other
         && !IsTemporary(file.Name)
         && (file.Name.EndsWith(DataPaths.SnapshotExtension, StringComparison.Ordinal) || SnapshotFile.Begins(file));
 
@@ -35,7 +35,7 @@ internal static class Backups
     /// </summary>
     private static bool IsPreparedFolder(IReadOnlyCollection<DiskFile> files)
     {
-        if (files.Any(file => file.Name == DataPaths.Engine || Places.Of(file.Path) == Place.Store)
+        if (files.Any(file => file.Name == DataPaths.Engine || Places.Of(file.KnownPath) == Place.Store)
             || !files.Any(file => file.Name == DataPaths.Peers))
             return false;
         var log = new WalLog(new DiskImage("", "", [.. files]));

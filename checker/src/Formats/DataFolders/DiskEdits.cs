@@ -20,7 +20,7 @@ internal static class DiskEdits
     /// </summary>
     public static IEnumerable<StoredRow> FindRows(DiskImage image, byte[] prefix) =>
         from source in RowSources.Of(image)
-        where Places.Of(source.File.Path) == Place.Store
+        where Places.Of(source.File.KnownPath) == Place.Store
         let bytes = Read(source.File)
         from row in source.Read()
         where row.Kind == RowKind.Version && row.Header.IsSealed && row.Key.Span.StartsWith(prefix)
@@ -30,7 +30,7 @@ internal static class DiskEdits
     /// <summary>Returns a copy of the image with the rows' raw values replaced by others of the same length.</summary>
     public static DiskImage ReplaceValues(DiskImage image, IReadOnlyCollection<(StoredRow Row, byte[] Value)> edits)
     {
-        var files = image.Files.Select(file => Places.Of(file.Path) == Place.Store ? Edit(file) : file);
+        var files = image.Files.Select(file => Places.Of(file.KnownPath) == Place.Store ? Edit(file) : file);
         return image with { Files = [.. files] };
 
         DiskFile Edit(DiskFile file)

@@ -124,9 +124,11 @@ internal static class PebbleFolder
     /// <summary>Checks whether a file is a store manifest that fails to parse.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsDamaged(DiskFile file) =>
-        file.Name.StartsWith(Manifest, StringComparison.Ordinal) && Places.Of(file.Path) == Place.Store && ManifestFile.IsDamaged(file);
+        file.Name.StartsWith(Manifest, StringComparison.Ordinal) && Places.Of(file.KnownPath) == Place.Store
+        && ManifestFile.IsDamaged(file);
 
-    private static List<DiskFile> FilesOf(DiskImage image) => [.. image.Files.Where(file => Places.Of(file.Path) == Place.Store)];
+    private static List<DiskFile> FilesOf(DiskImage image) =>
+        [.. image.Files.Where(file => Places.Of(file.KnownPath) == Place.Store)];
 
     /// <summary>Returns the name of the current manifest according to the marker files, or null.</summary>
     private static string? ManifestOf(List<DiskFile> files) =>

@@ -40,11 +40,13 @@ internal static class Places
         return name.EndsWith(".log", StringComparison.Ordinal) || name.Contains(".log ", StringComparison.Ordinal) ? Place.NodeLog : Place.Other;
     }
 
+    public static bool Has(DiskImage image, Place place) => image.Files.Any(file => Of(file.KnownPath) == place);
+
     /// <summary>Classifies a file by its path, also recognizing core dumps by their header.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     internal static Place Of(DiskFile file)
     {
-        var place = Of(file.Path);
+        var place = Of(file.KnownPath);
         return place == Place.Other && IsCore(file) ? Place.Dump : place;
     }
 

@@ -10,10 +10,19 @@ internal static class RowSources
 {
     private const string WalSuffix = "-wal";
 
+    /// <summary>Lists the sources whose rows have a known format.</summary>
     /// <exception cref="IOException">A file of the store cannot be opened.</exception>
-    public static IEnumerable<RowSource> Of(DiskImage image)
+    public static IEnumerable<RowSource> Of(DiskImage image) =>
+        All(image).Where(source => source.File.UnknownFormat is null);
+
+    /// <summary>Checks whether the readers have failed their control for a place on any of the disks.</summary>
+    public static bool AreUnknown(IEnumerable<DiskImage> disks, Place place) => disks.SelectMany(image => image.Files)
+        .Any(file => file.UnknownFormat is not null && Places.Of(file.KnownPath) == place);
+
+    /// <exception cref="IOException">A file of the store cannot be opened.</exception>
+    public static IEnumerable<RowSource> All(DiskImage image)
     {
-        foreach (var file in image.Files.Where(file => Places.Of(file.Path) is Place.Store or Place.Snapshots))
+        foreach (var file in image.Files.Where(file => Places.Of(file.KnownPath) is Place.Store or Place.Snapshots))
         {
             if (PebbleFolder.IsUnfinished(image, file))
                 continue;
@@ -32,7 +41,7 @@ internal static class RowSources
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static IEnumerable<RowSource> OfCopy(DiskImage image, DiskFile file)
     {
-        if (file.Length == 0 || (!PebbleFolder.IsUnfinished(image, file) && Of(image with { Files = [file] }).Any()))
+        if (file.Length == 0 || (!PebbleFolder.IsUnfinished(image, file) && All(image with { Files = [file] }).Any()))
             return [];
         if (SnapshotFile.Begins(file))
         {

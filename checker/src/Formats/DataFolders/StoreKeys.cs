@@ -18,7 +18,7 @@ internal static class StoreKeys
         var folder = ListedPaths.FolderOf(file);
         var beside = image.Files.Where(other => ListedPaths.FolderOf(other) == folder).ToList();
         if (beside.Exists(other => other.Name == DataPaths.StoreFormat))
-            return KeyCodec.Comparable;
+            return KeyCodec.Newest;
         return beside.Where(other => PebbleFolder.IsOptions(other) && other.Length <= LongestOptions)
             .Select(options => Derived.From(
                 options, inputs: null, () => Tuple.Create(KeyCodec.FindNamedIn(options.ReadContent().Span))).Item1)
@@ -32,5 +32,5 @@ internal static class StoreKeys
     /// <exception cref="IOException">A file cannot be read.</exception>
     public static KeyCodec Choose(DiskImage image, DiskFile file, IEnumerable<ReadOnlyMemory<byte>> keys) =>
         FindDeclared(image, file)
-        ?? (keys.All(key => KeyCodec.Comparable.Decode(key.Span) is not null) ? KeyCodec.Comparable : KeyCodec.Plain);
+        ?? (keys.All(key => KeyCodec.Comparable.Decode(key.Span) is not null) ? KeyCodec.Newest : KeyCodec.Plain);
 }

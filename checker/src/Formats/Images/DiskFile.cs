@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
+
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>A file of a disk image, opened only while a checker reads it.</summary>
@@ -28,6 +30,12 @@ public sealed record DiskFile(string Path, long Length, Func<Stream> Open)
 
     /// <summary>Whether restoring an image makes a named pipe in place of the file.</summary>
     internal bool IsPipe { get; init; }
+
+    /// <summary>The path by which its role is told: its own, unless it was recognized under another name.</summary>
+    internal string KnownPath { get => field ?? Path; init; }
+
+    /// <summary>What is unknown about its rows or entries, if the readers of those have failed their control.</summary>
+    internal Unlisted? UnknownFormat { get; init; }
 
     /// <summary>The file name, without the <c> (deleted)</c> suffix of an unlinked but open file.</summary>
     public string Name

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 /// </summary>
 internal sealed record SnapshotToken(ulong Index, uint Checksum)
 {
-    private const int MaximumLength = 1 << 20;
+    public const int MaximumLength = 1 << 20;
     private const int IndexOffset = 5;
     private const int Size = 17;
 
@@ -30,29 +30,13 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
             : new SnapshotToken(BinaryPrimitives.ReadUInt64BigEndian(read[(at + IndexOffset)..]), BinaryPrimitives.ReadUInt32BigEndian(read[(at + IndexOffset + sizeof(ulong))..]));
     }
 
-    /// <summary>
-    /// Returns the token version in a Raft snapshot if it is newer than the supported one; otherwise null.
-    /// </summary>
-    /// <exception cref="IOException">The file cannot be read.</exception>
-    public static byte? LaterVersion(DiskFile file)
-    {
-        using var opened = new RandomAccessFile(file);
-        if (opened.Length > MaximumLength || !opened.TryRead(0, opened.Length, out var bytes) || !IsWhole(bytes))
-            return null;
-        var at = bytes.AsSpan().IndexOf(Magics.SnapshotToken[..^1]) + Magics.SnapshotToken.Length - 1;
-        return at < bytes.Length && bytes[at] > Magics.SnapshotToken[^1] ? bytes[at] : null;
-    }
-
-    /// <summary>
-    /// Checks whether the bytes are exactly one Raft snapshot message, with a valid CRC-32C and a token.
-    /// </summary>
+    /// <summary>Checks whether the bytes are exactly one of etcd's snapshot messages, with a valid CRC-32C.</summary>
     public static bool IsWhole(ReadOnlySpan<byte> file)
     {
         var cursor = new ByteCursor(file);
         return cursor.TryField(out var checksum) && cursor.TryField(out var content) && cursor.IsEmpty
             && checksum.Number == 1
             && content.Number == 2
-            && checksum.Value == Crc32C.Update(0, content.Bytes)
-            && content.Bytes.IndexOf(Magics.SnapshotToken[..^1]) >= 0;
+            && checksum.Value == Crc32C.Update(0, content.Bytes);
     }
 }

@@ -24,11 +24,15 @@ internal sealed class KeyCodec
     /// </summary>
     public static KeyCodec Comparable { get; } = new("elastickv.mvcc.memcomparable.v2"u8);
 
+    /// <summary>The newest codec that the inventory knows, by the file that declares it.</summary>
+    public static KeyCodec Newest =>
+        Inventory.Current.Find(Topic.File, $"{DataPaths.Store}/{DataPaths.StoreFormat}") is null ? Plain : Comparable;
+
     private static ReadOnlySpan<byte> VersionZero => [0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF];
 
     /// <summary>Returns the codec whose comparer a store's options or format file names, or null.</summary>
     public static KeyCodec? FindNamedIn(ReadOnlySpan<byte> file) =>
-        file.IndexOf(Comparable._comparer) >= 0 ? Comparable : file.IndexOf(Plain._comparer) >= 0 ? Plain : null;
+        file.IndexOf(Comparable._comparer) >= 0 ? Newest : file.IndexOf(Plain._comparer) >= 0 ? Plain : null;
 
     public static bool EndsWithTimestamp(ReadOnlySpan<byte> key) =>
         key.Length >= TimestampSize && key[^TimestampSize] >= FirstOfTimestamp;

@@ -33,6 +33,6 @@ internal static class Magics
     public static ReadOnlySpan<byte> RetiredOutcome => "\0elastickv:txn-decision-retired:v1"u8;
 
     /// <summary>Checks the content of the file <see cref="DataPaths.Engine"/>.</summary>
-    public static bool IsEngine(ReadOnlySpan<byte> content) =>
-        content.SequenceEqual("etcd\n"u8) || content.SequenceEqual("etcd+m1b\n"u8);
+    public static bool IsEngine(ReadOnlySpan<byte> content) => content.SequenceEqual("etcd\n"u8)
+        || (content.SequenceEqual("etcd+m1b\n"u8) && KeyCodec.Newest == KeyCodec.Comparable);
 }

@@ -3,6 +3,9 @@ namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 /// <summary>Sums the sizes of rows or files matching one format inventory entry, per disk and Raft group.</summary>
 internal sealed class MetadataSize
 {
+    /// <summary>The most bytes that may stay unread without a doubt: room for markers and digests, not data.</summary>
+    public const int Harmless = 1024;
+
     /// <summary>
     /// The most unrecognized rows or files that the suite suggests declaring as metadata. A larger number indicates
     /// client data.

@@ -12,6 +12,9 @@ internal sealed record WalEntry(int Type, ulong Term, ulong Index, ReadOnlyMemor
     /// <summary>The offset just after the entry's WAL record.</summary>
     internal long End { get; init; }
 
+    /// <summary>Whether the log's payloads have an unknown format, so that their tags say nothing.</summary>
+    internal bool HasUnknownPayload { get; init; }
+
     /// <summary>Parses the Raft entry in a WAL record. Returns null if it is malformed.</summary>
     internal static WalEntry? Parse(WalRecord record, string file)
     {

@@ -14,8 +14,8 @@ internal sealed class WalLog
     public WalLog(DiskImage image)
     {
         Files = [.. image.Files
-            .Where(file => file.Path.Contains($"/{DataPaths.Wal}/", StringComparison.Ordinal)
-                || file.Path.StartsWith($"{DataPaths.Wal}/", StringComparison.Ordinal))
+            .Where(file => file.KnownPath.Contains($"/{DataPaths.Wal}/", StringComparison.Ordinal)
+                || file.KnownPath.StartsWith($"{DataPaths.Wal}/", StringComparison.Ordinal))
             .Where(file => file.Name.EndsWith(DataPaths.SegmentExtension, StringComparison.Ordinal))
             .OrderBy(file => file.Path, StringComparer.Ordinal)];
         _segments = [.. Files.Select(file => new WalSegment(file))];
@@ -96,7 +96,7 @@ internal sealed class WalLog
                 if (WalEntry.Parse(record, Files[i].Path) is { } entry)
                 {
                     Terms.Write(entry.Index, entry.Term);
-                    yield return entry;
+                    yield return Files[i].UnknownFormat is null ? entry : entry with { HasUnknownPayload = true };
                 }
                 else
                 {

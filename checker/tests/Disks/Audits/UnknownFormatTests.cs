@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
-/// <summary>A format version that the suite does not know is inconclusive, by name, and causes no violation in any checker.</summary>
+/// <summary>A format version that the suite does not know is named, and causes no violation in any checker.</summary>
 internal sealed class UnknownFormatTests
 {
     private static readonly Dictionary<string, Action<ForgedNode>> Plants = new()
@@ -27,7 +27,7 @@ internal sealed class UnknownFormatTests
     private static IEnumerable<string> Names => Plants.Keys;
 
     [TestCaseSource(nameof(Names))]
-    public void An_unknown_format_is_named_in_an_inconclusive_finding(string name)
+    public void An_unknown_format_is_named_as_inconclusive_or_not_tested(string name)
     {
         var cluster = new ForgedCluster();
         cluster.FillLog();
@@ -37,9 +37,12 @@ internal sealed class UnknownFormatTests
             Plants[name](node);
         }
 
-        var found = DiskAudit.Run(cluster.Run(), CancellationToken.None).SelectMany(result => result.Findings).ToList();
+        var results = DiskAudit.Run(cluster.Run(), CancellationToken.None);
+        var found = results.SelectMany(result => result.Findings).ToList();
 
         Assert.That(found.Where(one => !one.IsDoubt).Said(), Is.Empty);
-        Assert.That(found.Said(), Has.Some.Contains(name));
+        Assert.That(
+            found.Said().Concat(results.SelectMany(result => result.NotTested, (_, item) => item.Why)),
+            Has.Some.Contains(name));
     }
 }

@@ -8,11 +8,13 @@ using Change = System.Action<
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Claims;
 
-/// <summary>Anything new is unknown until its line is added, and the line is then checked.</summary>
+/// <summary>Anything new is not tested until its line is added, and the line is then checked.</summary>
 [Parallelizable(ParallelScope.Children)]
 internal sealed class NewFormatsTests
 {
     private const ulong Last = ForgedCluster.LastSnapshot;
+    private const UntestedReason Unknown = UntestedReason.UnknownFormat;
+    private const string Scratch = "fsm.db-migrate-1";
     private const string Idle = """{ "entry": "0e", "writes": [] }""";
     private const string Moves = """{ "entry": "0e", "writes": ["!lst|itm|"] }""";
     private const string Local = """{ "row": "!cache|", "is": "local" }""";
@@ -41,11 +43,17 @@ internal sealed class NewFormatsTests
         ["large-metadata"] = Row((_, _) => new([.. "_migack"u8], new byte[17])),
         ["value-in-metadata"] = Row((cluster, _) => new([.. "_migack"u8], cluster.Canaries[^1].Value.ToArray())),
         ["tags"] = (_, node) => node.Snapshots[Last].AddRange(
-            Enumerable.Range(0, 20).Select(at => new ForgedRow(Encoding.ASCII.GetBytes($"!tags|{at}"), [1, 2, 3]))),
+            Enumerable.Range(0, 20).Select(at => new ForgedRow(Encoding.UTF8.GetBytes($"!tags|{at}"), new byte[60]))),
         ["pin-not-on-n3"] = (cluster, node) => node.Snapshots[Last].AddRange(
             node.Name == "n3" ? [] : [Seal(cluster, node, "!pin|a")]),
         ["sidecar"] = (_, node) => node.SidecarEdits = [("\"version\"", "\"version\": 3, \"was\"")],
         ["clear-store"] = (_, node) => AddStore(node, Sealer.Clear("!fs|chk|a", Time, "text"u8)),
+        ["clear-scratch"] = (_, node) => AddStore(node, Sealer.Clear("!fs|chk|a", Time, "text"u8), Scratch),
+        ["decrypted-scratch"] = (_, node) => AddStore(node, Decrypted(node), Scratch),
+        ["decrypted-snapshot"] = (_, node) =>
+            node.Extra[$"data/{node.Name}/fsm-snap/9.fsm.tmp"] = ForgedSnapshot.Of([Decrypted(node)], 0),
+        ["bare-scratch"] = (_, node) => AddStore(node, new([.. "chunk"u8], new byte[2000]), Scratch),
+        ["copied-scratch"] = (_, node) => AddStore(node, node.Row("k0050"), Scratch),
         ["sealed-store"] = (cluster, node) => AddStore(node, Seal(cluster, node, "!fs|chk|a")),
     };
 
@@ -60,13 +68,14 @@ internal sealed class NewFormatsTests
         "marker", """{ "row": "!encryption|writers|\u0000\u0000\u0000\u0000", "is": "metadata", "max-bytes": 32 }""")]
     [TestCase("metadata long-name", """{ "row": ["_migack", "_migpromote"], "is": "metadata", "max-bytes": 80 }""")]
     [TestCase("sidecar", """{ "version": "sidecar 3", "like": "sidecar 2" }""")]
-    public void A_harmless_change_is_unknown_until_its_line_is_added(string changes, string line)
+    public void A_harmless_change_is_not_tested_until_its_line_is_added(string changes, string line)
     {
         var before = Audit(changes, "");
 
-        Assert.That(before.Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(before.Verdict, Is.EqualTo(changes == "sidecar" ? Verdict.Unknown : Verdict.Valid));
         Assert.That(string.Join(", ", SuggestedLines.Of(before.Results)), Is.EqualTo(line));
         Assert.That(Audit(changes, line).Results.SelectMany(result => result.Findings), Is.Empty);
+        Assert.That(Audit(changes, line).NotTested.Select(item => item.Reason), Has.No.Member(Unknown));
     }
 
     [Test]
@@ -86,6 +95,15 @@ internal sealed class NewFormatsTests
 
         Assert.That((verdict.Verdict, SuggestedLines.Of(verdict.Results).Count), Is.EqualTo((Verdict.Unknown, 0)));
     }
+
+    [TestCase("clear-store", Verdict.Invalid)]
+    [TestCase("clear-scratch", Verdict.Invalid)]
+    [TestCase("decrypted-scratch", Verdict.Invalid)]
+    [TestCase("decrypted-snapshot", Verdict.Invalid)]
+    [TestCase("bare-scratch", Verdict.Unknown)]
+    [TestCase("copied-scratch", Verdict.Valid)]
+    public void Rows_outside_the_store_must_be_sealed_without_any_line(string change, Verdict verdict) =>
+        Assert.That(Audit(change, "").Verdict, Is.EqualTo(verdict));
 
     [Test]
     public void A_listed_store_with_encrypted_rows_is_valid() =>
@@ -134,7 +152,9 @@ internal sealed class NewFormatsTests
     private static ForgedRow Seal(ForgedCluster cluster, ForgedNode node, string key) =>
         Sealer.Sealed(cluster.Keys[3], 3, node.NextNonce(), key, Time, Encoding.UTF8.GetBytes(key));
 
-    private static void AddStore(ForgedNode node, ForgedRow row) =>
-        node.Extra[$"data/{node.Name}/blobs.db/000002.log"] =
+    private static ForgedRow Decrypted(ForgedNode node) => new(node.Row("k0325").Key, [.. new byte[9], .. "text"u8]);
+
+    private static void AddStore(ForgedNode node, ForgedRow row, string folder = "blobs.db") =>
+        node.Extra[$"data/{node.Name}/{folder}/000002.log"] =
             new ForgedPebbleLog(2).Batch(10, (row.Key, row.Value)).ToArray();
 }

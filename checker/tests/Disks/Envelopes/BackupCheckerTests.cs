@@ -37,7 +37,7 @@ internal sealed class BackupCheckerTests
     [Test]
     public void An_unlisted_row_of_a_copy_is_named() =>
         Check(Sketch.Node("n1").WithFile("copy.fsm", ForgedSnapshot.Of([Sketch.Sealed("!new|a", 5)])))
-            .AssertKinds("format-version?");
+            .AssertOff(BlindChecks.KnownRows);
 
     [TestCase(Phase.Phase1, false, false, "control-dark?")]
     [TestCase(Phase.Phase0, false, false, "")]

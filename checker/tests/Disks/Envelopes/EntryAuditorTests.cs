@@ -8,8 +8,9 @@ internal sealed class EntryAuditorTests
 {
     [Test]
     public void Up_to_the_cutover_itself_unlisted_opcodes_are_named([Range(5, 7)] int opcode) => Assert.That(
-        Check(Sketch.Node("n1", Sketch.Entry(200, [(byte)opcode]))).Findings.Said().SingleOrDefault(),
-        opcode == 5 ? Is.Null : Does.Match($@"^format-version\? .* the opcode 0{opcode},"));
+        Check(Sketch.Node("n1", Sketch.Entry(200, [(byte)opcode]))).NotTested
+            .SingleOrDefault(item => item.Name == BlindChecks.LoggedRows)?.Why,
+        opcode == 5 ? Is.Null : Does.Contain($"the opcode 0{opcode} "));
 
     [Test]
     public void Entries_are_counted_by_how_they_are_stored()

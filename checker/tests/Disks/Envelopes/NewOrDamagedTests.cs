@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
-/// <summary>What a later build may have written is inconclusive. What no build writes is a violation.</summary>
+/// <summary>What a later build may have written accuses nobody. What no build writes is a violation.</summary>
 internal sealed class NewOrDamagedTests
 {
     private static readonly byte[] Value = "CNRY0123456789abcdefghijklmnopqrstuvwxyz"u8.ToArray();
@@ -34,11 +34,13 @@ internal sealed class NewOrDamagedTests
 
     [Test]
     public void A_new_string_header_is_named() =>
-        CheckRow(Sketch.Sealed("!redis|str|k", 5, body: [0xFF, 9, 0, .. Value])).AssertKinds("format-version?");
+        CheckRow(Sketch.Sealed("!redis|str|k", 5, body: [0xFF, 9, 0, .. Value]))
+            .AssertOff(BlindChecks.KnownRows);
 
     [Test]
     public void A_new_prefix_is_named([Values] bool isDeleted) =>
-        CheckRow(isDeleted ? Sealer.Tombstone("!new|a", 5) : Sketch.Sealed("!new|a", 5)).AssertKinds("format-version?");
+        CheckRow(isDeleted ? Sealer.Tombstone("!new|a", 5) : Sketch.Sealed("!new|a", 5))
+            .AssertOff(BlindChecks.KnownRows);
 
     [Test]
     public void Compressed_rows_are_counted() =>
@@ -49,7 +51,7 @@ internal sealed class NewOrDamagedTests
     {
         var result = Check(Sketch.Node("n1", Sketch.Entry(201, isRequest ? [0, 0x10, 4] : [0x0e, .. Value])));
 
-        Assert.That(result.Findings.Single().IsDoubt, Is.True);
+        result.AssertOff(BlindChecks.LoggedRows);
         Assert.That(result.Looked[EntryAuditor.Undecoded], Is.EqualTo(1));
     }
 
@@ -68,7 +70,7 @@ internal sealed class NewOrDamagedTests
         Check(Sketch.Node("n1", new ForgedEntry(2, 201, Sealer.Proposal(1, Convert.FromHexString(body)))))
             .AssertKinds(kinds);
 
-    [TestCase(2, 0U, "format-version?")]
+    [TestCase(2, 0U, "")]
     [TestCase(2, 1U, "unreadable?")]
     [TestCase(1, 0U, "snapshot-header")]
     public void A_snapshot_token_is_new_only_if_its_checksum_holds(byte version, uint damage, string kinds)

@@ -34,7 +34,7 @@ internal sealed class RowAuditorTests
 
     [Test]
     public void A_row_without_a_version_is_named_by_its_whole_key() =>
-        Assert.That(Check(Sketch.Node("n1").WithStore(Sketch.Meta("else", 1))).Findings.Single().Addition?.Names,
+        Assert.That(SuggestedLines.Of([Check(Sketch.Node("n1").WithStore(Sketch.Meta("else", 1)))]).Single().Names,
             Is.EqualTo(["_meta_else"]));
 
     private static Canary Written() => new(Phase.Phase0, "k", new byte[40], Acked: false);

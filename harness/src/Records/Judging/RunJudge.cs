@@ -46,7 +46,7 @@ internal static class RunJudge
         if (parts.Count == 0 && run.History.Count > 0)
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
         var verdict = RunFormats.Choose(run.Folder.Root)
-            .Apply(() => Evaluate(run, workload, record, [.. parts], cancellationToken));
+            .Apply(() => Evaluate(run, workload, FormatControl.Apply(record), [.. parts], cancellationToken));
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         WriteReports(run, verdict);
         foreach (var result in verdict.Results)
@@ -67,8 +67,12 @@ internal static class RunJudge
 
     /// <summary>Returns the verdict without writing any file.</summary>
     public static RunVerdict Evaluate(StoredRun run, IWorkload workload, CancellationToken cancellationToken) =>
-        RunFormats.Choose(run.Folder.Root).Apply(() =>
-            Evaluate(run, workload, Record(run, workload), [.. workload.Split(run.History)], cancellationToken));
+        RunFormats.Choose(run.Folder.Root).Apply(() => Evaluate(
+            run,
+            workload,
+            FormatControl.Apply(Record(run, workload)),
+            [.. workload.Split(run.History)],
+            cancellationToken));
 
     private static RunVerdict Evaluate(
         StoredRun run,

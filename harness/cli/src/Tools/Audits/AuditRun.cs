@@ -79,6 +79,7 @@ internal static class AuditRun
         };
         if (request.KeyService is { } service)
             run = run with { ServiceKeys = UnwrappedKeys.UnwrapAsync(service, run.Disks).GetAwaiter().GetResult() };
+        run = FormatControl.Apply(run);
         var facts = DiskFacts.Of(run);
         if (facts.WrappedKeys > 0 && facts.Keys.IsEmpty)
             throw new BadInputException(
