@@ -130,6 +130,7 @@ internal sealed class SymptomTests
         Assert.That((other.Verdict, other.Status), Is.EqualTo((Verdict.Invalid, "fail")));
         Assert.That(other.Details, Has.One.EqualTo("  actual:   []"));
         Assert.That(other.Then(ReproResult.Gone("passed", [])), Is.SameAs(other));
+        Assert.That(other.Then(new(Verdict.Invalid, "it showed")).Details, Has.One.Contains(other.Reason));
     }
 
     [Test]

@@ -34,15 +34,14 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     public static ReproResult Gone(string reason, IEnumerable<string> refusals) =>
         new(Verdict.Valid, string.Join("; ", refusals.Distinct(StringComparer.Ordinal).Take(3).Prepend(reason)));
 
-    /// <summary>Returns the result of two trials. Only the bug itself outranks another failure.</summary>
-    public ReproResult Then(ReproResult next) => Rank(this) > Rank(next) ? this : next;
+    /// <summary>Adds a later trial. Another failure outlasts a pass, and is named beside the bug.</summary>
+    public ReproResult Then(ReproResult next) => IsOtherFailure
+        ? next.ShowsBug ? next with { Details = [.. next.Details, $"Before that, {Reason}."] } : this
+        : Verdict == Verdict.Unknown && next.Verdict == Verdict.Valid ? this : next;
 
     /// <summary>
     /// Checks whether the result only counts as not tested. A fix that a list records reaches every build and machine,
     /// and its reproduction cannot run on all of them.
     /// </summary>
     public bool IsUntested(KnownIssue issue) => Verdict == Verdict.Unknown && issue.IsFixed && !IsOtherFailure;
-
-    private static int Rank(ReproResult result) =>
-        result.ShowsBug ? 3 : result.IsOtherFailure ? 2 : result.Verdict == Verdict.Unknown ? 1 : 0;
 }

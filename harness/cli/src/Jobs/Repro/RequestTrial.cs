@@ -41,11 +41,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     public IReadOnlyList<KnownIssue> Open { get; init; } = [];
 
     /// <exception cref="ClusterException">The node does not start.</exception>
-    public Task<ReproResult> RunAsync(CancellationToken stop) => RepeatAsync(Rounds ?? file.Rounds, stop);
-
-    private async Task<ReproResult> RepeatAsync(int needed, CancellationToken stop)
+    public async Task<ReproResult> RunAsync(CancellationToken stop)
     {
-        var (clean, misses, counted) = (0, 0, TimeSpan.Zero);
+        var (needed, clean, misses, counted) = (Rounds ?? file.Rounds, 0, 0, TimeSpan.Zero);
         for (var round = 1; clean < needed && (clean == 0 || _clock.Elapsed < TimeLimit); round++)
         {
             var result = await SendRoundAsync(round, stop);

@@ -25,7 +25,7 @@ internal sealed class ShortestLives(KnownIssue issue, ILifeRunner runner)
             // The harm of a start may come only with the next write.
             var found = await TryAsync(life.IsWritten || life.IsStopped ? life : life.Then("write"), stop);
             if (found is { ShowsBug: true })
-                return found;
+                return worst?.Then(found) ?? found;
             worst ??= found;
         }
 
