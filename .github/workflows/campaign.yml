@@ -260,8 +260,7 @@ jobs:
           FOLDER: ${{ inputs.instrument }}
         run: .elastickv-jepsen/.github/action/base
       # A commit of the main branch is compared with itself, and so fills the cache of the pull requests on top of it.
-      - if: inputs.against == 'self' || steps.base.outputs.commit || needs.prepare.outputs.base
-        name: Keep the results and answers of the base
+      - name: Keep the confirmed bugs, and the results and answers of the base
         uses: actions/cache@v6
         with:
           path: jepsen-store/base-results

@@ -15,4 +15,7 @@ internal sealed record CauseOccurrence(Cause Cause, ImmutableArray<RunEvent> Tim
 
     /// <summary>The path of a request file that shows the cause without any fault; null for none.</summary>
     public string? Requests { get; init; }
+
+    /// <summary>The path of the run's plan; null if it is not at hand.</summary>
+    public string? Plan { get; init; }
 }

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Defines what counts as one chance for a known bug to occur, to decide whether it may be fixed. Needed if the issue's
+/// Defines what counts as one chance for a known bug to occur, to decide whether it is gone. Needed if the issue's
 /// own triggers are missing or too broad.
 /// </summary>
 internal sealed record IssueTry

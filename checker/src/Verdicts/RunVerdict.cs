@@ -46,6 +46,9 @@ internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>The number of each workload's requests that were actually checked. Empty in old verdicts.</summary>
     internal ImmutableArray<DecidedShare> Shares { get; init; } = [];
 
+    /// <summary>The ids of unconfirmed bugs that would have excused a new cause. They are not stored.</summary>
+    internal ImmutableArray<string> Resembled { get; init; } = [];
+
     /// <summary>Whether an earlier release let the only new violation pass, because it did not recur.</summary>
     internal bool PassedAsRare { get; init; }
 

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Lives.Review;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -27,6 +28,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     private long? _casesBegan;
     private bool _hasRunRequired;
     private LifeReplays _replays = null!;
+    private LifeExcuses _excuses = null!;
     private LifeExplorer _explorer = null!;
     private WorkGroup _work = null!;
 
@@ -54,6 +56,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     public LifeLog? Log { get; init; }
 
     public ImmutableArray<ApprovalLine> Approvals { get; init; } = [];
+
+    public ExcuseTest MayExcuse { get; init; } = (_, _, _) => Task.FromResult(true);
 
     public Action<string> Progress { get; init; } = _ => { };
 
@@ -86,10 +90,12 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         _work = work;
         var findings = new LifeFindings(bugs, Approvals);
         var report = new LifeReport(findings, empty, Approvals) { KeepFiles = trial => Log?.KeepFiles(trial) };
+        _excuses = new LifeExcuses(findings, Log, MayExcuse);
         _replays = new LifeReplays(findings, report, lanes, Record, Print) { Proven = Proven, Sighted = Sighted };
         (_explorer, _began) = (new LifeExplorer(empty.Seed), time.GetTimestamp());
         _ = work.Start(() => SearchAsync(findings));
         await work.TryWaitAsync();
+        await work.Start(() => _excuses.ConfirmAsync(trials: null, Stop));
         _ = work.Start(() => _replays.SettleAsync(Stop));
         var isFinished = await work.TryWaitAsync();
         var why = _replays.IsFull ? $"after {_replays.Broken} failures"
@@ -106,6 +112,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         {
             Log?.Add(trial);
             findings.Add(trial);
+            _excuses.Add(trial);
             _opened.Add(trial);
         }
     }
@@ -282,6 +289,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     private async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials)
     {
+        await _excuses.ConfirmAsync(trials, Stop);
         var passed = await _replays.CheckAsync(trials, Stop);
         Coverage.AddSteps(trials, passed);
         return passed;

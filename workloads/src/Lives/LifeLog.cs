@@ -101,6 +101,8 @@ internal sealed class LifeLog : IDisposable
                 var line = Read(text);
                 if (line is { Life: { } life, Candidate: { } now })
                     findings.Add(new(Parse(life, lives), line.Base?.Load(), now.Load(), line.Kind));
+                else if (line.Unconfirmed is { } id)
+                    findings.Withdraw(id);
                 else
                     summary = line.Summary ?? throw new FormatException("a trial lacks its life or its outcome");
             }
@@ -127,6 +129,9 @@ internal sealed class LifeLog : IDisposable
         Base = trial.Base is null ? null : Side.Of(trial.Base),
         Candidate = Side.Of(trial.Candidate),
     });
+
+    /// <inheritdoc cref="LifeFindings.Withdraw"/>
+    public void Withdraw(string id) => Write(new Line { Unconfirmed = id });
 
     public void End(TwinReport summary) => Write(new Line { Summary = summary });
 
@@ -209,6 +214,8 @@ internal sealed class LifeLog : IDisposable
         public Header? Header { get; init; }
 
         public TwinReport? Summary { get; init; }
+
+        public string? Unconfirmed { get; init; }
 
         public string? Life { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
@@ -14,6 +15,9 @@ internal sealed class DifferenceJudge
 {
     private const string NoAnswer = "the node does not answer";
     private const int MaxReplayedExits = 3;
+
+    /// <summary>For each known issue that has excused an exit, the first such exit.</summary>
+    private readonly ConcurrentDictionary<string, TwinDifference> _excused = new(StringComparer.Ordinal);
 
     /// <summary>The issues that the node under test is known to have.</summary>
     public IReadOnlyList<KnownIssue> Known { get; init; } = [];
@@ -52,8 +56,26 @@ internal sealed class DifferenceJudge
     /// Returns the ID of the known issue that made both nodes exit, or null. An exit of the candidate alone never
     /// matches.
     /// </summary>
-    public string? FindKnownExit(Suspect suspect) =>
-        suspect.EndsBoth ? KnownExits.Find(suspect.Actual.Exit, Known) : null;
+    public string? FindKnownExit(Suspect suspect)
+    {
+        if (!suspect.EndsBoth || KnownExits.Find(suspect.Actual.Exit, Known) is not { } id)
+            return null;
+        var loss = DescribeExit("both nodes", suspect.Actual.Exit!, suspect.Sequence, Resemble(id));
+        _excused.TryAdd(id, loss with { SharedExit = KnownExits.FormatSignature(suspect.Actual.Exit!) });
+        return id;
+    }
+
+    /// <summary>Adds the exits whose known issues turn out to have no right to excuse them.</summary>
+    public async Task<TwinReport> AddUnearnedAsync(TwinReport report, ExcuseTest mayExcuse, CancellationToken stop)
+    {
+        foreach (var (id, loss) in _excused.Where(one => one.Value.SharedExit is null || !report.AllowsSharedExits))
+        {
+            if (!await mayExcuse(Known.First(issue => issue.Id == id), isGrave: false, stop))
+                report = AddLoss(report, loss, count: 1, hasBase: loss.SharedExit is null);
+        }
+
+        return report;
+    }
 
     /// <param name="again">
     /// The candidate's reply in another trial. If it differs, the approval line records the reply as varying.
@@ -114,18 +136,13 @@ internal sealed class DifferenceJudge
                 continue;
             if (FindOpenBug(exit) is { } id)
             {
+                _excused.TryAdd(id, DescribeExit($"only the {report.Candidate} node", exit, sequence, Resemble(id)));
                 report = report with { Notes = report.Notes.Add($"{id} ended the {report.Candidate} node") };
                 continue;
             }
 
             var back = KnownExits.Find(exit, Listed) is { } old ? $" ({old} is back)" : "";
-            var cause = $"only the {report.Candidate} node exited{sequence?.Route.Description}: {exit.Signature}{back}";
-            var lines = sequence is null ? [] : PasteText.Format(sequence);
-            var difference = new TwinDifference(cause, [.. lines], "exit", "none like it", exit.ShortText)
-            {
-                Direction = Direction.Broken,
-                Wrong = "no request may end a node, even if no replay repeats that",
-            };
+            var difference = DescribeExit($"only the {report.Candidate} node", exit, sequence, back);
             var count = pair.CandidateExits.Count(one => one.Exit.Signature == exit.Signature);
             report = AddLoss(report, difference, count, hasBase: back is "");
         }
@@ -190,6 +207,20 @@ internal sealed class DifferenceJudge
                 HasUnconfirmed = true,
             };
     }
+
+    private static string Resemble(string id) => $" (like {id}, which is unconfirmed)";
+
+    private static TwinDifference DescribeExit(
+        string who, NodeError exit, RequestSequence? sequence, string bug) => new(
+        $"{who} exited{sequence?.Route.Description}: {exit.Signature}{bug}",
+        sequence is null ? [] : [.. PasteText.Format(sequence)],
+        "exit",
+        "none like it",
+        exit.ShortText)
+    {
+        Direction = Direction.Broken,
+        Wrong = "no request may end a node, even if no replay repeats that",
+    };
 
     private static TwinDifference DescribeHang(Suspect hang, string side) => new(
         $"{hang.Sequence.Table.Protocol}: only the {side} node stopped answering{hang.Sequence.Route.Description}",

@@ -70,7 +70,7 @@ internal static class KnownIssueCommand
             var isAccepted = session.Verify(cancel);
             output.Write(file is null
                 ? KnownIssueAppender.Append(null, session.Entries).Text
-                : Describe(Drafts.AddTo(file, session.Entries), file));
+                : Describe(Drafts.AddTo(file, session.Entries, ScenariosCommand.Export), file));
             return isAccepted ? ExitCode.Valid : ExitCode.Unknown;
         }
     }

@@ -16,7 +16,6 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads.Lives;
-using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
@@ -32,7 +31,7 @@ internal sealed class ReproCommand
     private readonly Argument<string[]> _ids = new("id")
     {
         Description = "Known issues, such as U-05, request files (FILE.txt), or features, such as retire, whose "
-            + "lives are shipped. [default: all bugs, the worst first]",
+            + "lives are shipped. [default: all bugs without a stored result on this build, the worst first]",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -162,9 +161,7 @@ internal sealed class ReproCommand
         {
             if (parsed.GetValue(_ids) is [_, ..])
                 throw new BadInputException("--fixed takes no id: to mark a bug as fixed, run known-issue --fixed ID.");
-            var isQuick = HarmOrder.Sort(known.Fixed).ToLookup(issue => issue.ReproducedBy is { } name
-                ? RequestFile.IsPath(name)
-                : issue.HasShortestLives);
+            var isQuick = HarmOrder.Sort(known.Fixed).ToLookup(BugTrials.IsQuick);
             var slow = string.Join(", ", isQuick[false].Select(issue => issue.Id));
             var note = $"Not tested, for lack of a request file: {slow}. The gate and the nightly run any scenarios.";
             foreach (var line in slow is "" ? [] : TextLayout.Fit(note))
@@ -215,8 +212,11 @@ internal sealed class ReproCommand
             IsInProof = old is not null,
             IsRegressionTest = parsed.GetValue(_fixed),
         };
-        var session = new ReproSession(build, output, queue.End)
+        var store = await TrialStore.OpenAsync(template, build.Setup, stop);
+        var resumes = parsed.GetValue(_ids) is not [_, ..] && !parsed.GetValue(_fixed) && build.Repeat is null;
+        var session = new ReproSession(old is null ? store.Wrap(build) : build, output, queue.End)
         {
+            FindStored = resumes ? store.Find : null,
             Known = known,
             BuildOptions = [.. ReplayCommand.ReproOptions(known.RecordIn(template.Subject))],
             Mark = new Provenance([template.Subject], Started: null).Mark,

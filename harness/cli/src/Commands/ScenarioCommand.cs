@@ -32,7 +32,7 @@ internal static class ScenarioCommand
 
     private static async Task<int> DescribeAsync(ScenarioOptions options, ParseResult parsed, CancellationToken stop)
     {
-        var plan = (await options.ReadAsync(parsed, stop))[0].Plan;
+        var plan = (await options.ReadAsync(parsed, stop, isDryRun: true))[0].Plan;
         parsed.InvocationConfiguration.Output.WriteLine(
             $"{PlanText.Of(plan)}\nThe scenario is well formed. Nothing was run.");
         return ExitCode.Valid;

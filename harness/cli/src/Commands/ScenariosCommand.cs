@@ -35,7 +35,7 @@ internal static class ScenariosCommand
         return command;
     }
 
-    private static string Export(string source)
+    public static string Export(string source)
     {
         if (ScenarioCatalogue.All.FirstOrDefault(scenario => scenario.Name == source) is { } builtIn)
             return ScenarioExport.Format(builtIn);

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Diagnostics;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
@@ -7,9 +9,10 @@ using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -110,6 +113,26 @@ internal sealed class TwinsCommand
         from line in PasteText.Format(new RequestSequence(table, [draw.Fill(row)]))
         select $"{row.Origin?.File ?? table.Protocol}:{(row.Origin is { } at ? $"{at.Line}" : section.Key)}: {line}";
 
+    /// <summary>Tries the bugs whose avoidance changes what is sent, or how the nodes are started.</summary>
+    private static async Task<TwinRequest> ConfirmAsync(
+        TwinRequest request, string folder, TimeSpan budget, TextWriter output, CancellationToken stop)
+    {
+        var driver = request.Node.Driver == RunSubject.DockerDriver ? Driver.Docker : Driver.Process;
+        var subject = new CampaignSubject(new(driver, "as the comparison"), MachineAbilities.OfProcesses, request.Node)
+        {
+            Setup = request.Setup,
+            Known = request.Catalogue,
+        };
+        var known = await BugTrials.PrepareAsync(
+            subject.CreateTrialRequest(Directory.Exists(StoreLocation.Default) ? StoreLocation.Default : folder),
+            issue => issue.Avoid is { Commands.IsEmpty: false } or { NodeArgs.IsEmpty: false }
+                or { NodeEnv.IsEmpty: false },
+            budget,
+            output,
+            stop);
+        return request with { Catalogue = known, Setup = (subject with { Known = known }).SetupFor(scenario: null) };
+    }
+
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         var (request, output) = (Read(parsed), parsed.InvocationConfiguration.Output);
@@ -130,7 +153,9 @@ internal sealed class TwinsCommand
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
         output = TextWriter.Synchronized(output);
         var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text) : Slack + (2 * request.ExpectedDuration);
-        using var queue = MachineQueue.Open(budget, folder, output, stop);
+        var clock = Stopwatch.StartNew();
+        request = await ConfirmAsync(request, folder, budget, output, stop);
+        using var queue = MachineQueue.Open(budget, folder, output, stop, clock.Elapsed);
         var session = new TwinSession(request, folder, queue, output);
         TwinReport report;
         await using (QueueProgress.Start(session.Progress, request.ExpectedDuration, queue))
@@ -157,7 +182,7 @@ internal sealed class TwinsCommand
             files,
             node,
             against is null ? null : Subjects.Name(driver, against, against, commit: null),
-            _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(known.Issues, node, null)));
+            _setup.Read(parsed));
         foreach (var warning in NamedBuilds.ListWarnings())
             parsed.InvocationConfiguration.Output.WriteLine(ErrorLine.Of($"Warning: {warning}"));
         return request with

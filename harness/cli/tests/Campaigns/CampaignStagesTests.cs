@@ -19,8 +19,8 @@ internal sealed class CampaignStagesTests
 {
     private const string PullRequest = "pull-request --against /bin/false --known-issues elastickv --drop-known U-70";
 
-    [TestCase(PullRequest, "fixed bugs, answers, runs, repeats on the base, request files, cost")]
-    [TestCase($"{PullRequest} --separate --shard 1/3", "runs, repeats on the base, request files")]
+    [TestCase(PullRequest, "fixed bugs, answers, runs, repeats on the base, request files, returned bugs, cost")]
+    [TestCase($"{PullRequest} --separate --shard 1/3", "runs, repeats on the base, request files, returned bugs")]
     [TestCase($"{PullRequest} --separate --shard 2/3", "answers")]
     [TestCase($"{PullRequest} --separate --shard 3/3", "fixed bugs, cost")]
     [TestCase("pull-request", "runs, request files")]

@@ -72,7 +72,8 @@ internal sealed class PrintedCommandTests
 
         var scenario = new ScenarioOptions();
         command.Add(scenario.Argument);
-        var requests = await scenario.ReadAsync(Parse(command, scenario.All, line[2..]), CancellationToken.None);
+        var requests = await scenario.ReadAsync(
+            Parse(command, scenario.All, line[2..]), CancellationToken.None, isDryRun: true);
         return requests.Single().Plan;
     }
 

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Tests.Repository;
-using Elastickv.Jepsen.Cli.Tests.Series;
-using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
@@ -31,26 +29,6 @@ internal sealed class RealCampaignTests
         Assert.That(result.Outcomes.Where(run => BaseStage.NeedsBase(run, result)), Is.Empty);
         Assert.That(visible, Does.StartWith("## Did this change break anything? No regression"));
         Assert.That(visible.Split().Count(word => word.Length > 0), Is.AtMost(150));
-    }
-
-    [Test]
-    public async Task Accepted_bugs_are_looked_for_in_the_base_unless_its_stored_runs_show_them()
-    {
-        using var folder = new TestFolder();
-        var result = CampaignMerge.Read([await UnpackAsync("pull-request-19a4c090", folder)], FaultCatalogue.All);
-        var passing = BaseStage.SelectAttempts(result);
-
-        var first = AcceptedBugs.Choose(passing, _ => [], []);
-        var lacking = AcceptedBugs.Choose(passing, _ => [Samples.Clean], []);
-        var sharing = AcceptedBugs.Choose(passing, _ => [], passing.Select(run => Read(run.Attempt)));
-
-        Assert.That(
-            first.Select(plan => plan.Key.Split(' ')[0]),
-            Is.SupersetOf(["duplicate-forward", "redis-structures", "dense-aws"]));
-        Assert.That(lacking.SelectMany(bugs => bugs), Has.One.StartsWith("U-43").And.None.StartsWith("U-39"));
-        Assert.That(sharing, Is.Empty);
-
-        static RunSample Read(CampaignOutcome run) => RunSample.Of(run.Judgement!, [], run.Policy);
     }
 
     [Test]

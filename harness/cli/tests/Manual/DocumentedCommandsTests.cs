@@ -54,7 +54,7 @@ internal sealed class DocumentedCommandsTests
             await CommandLineRun.OfAsync("init");
             var run = await CommandLineRun.OfAsync(
                 "scenario", "rollout-quiet", "--defect", "storage-envelope-skipped", "--driver", "process",
-                "--node-binary", BuiltPrograms.Node);
+                "--node-binary", BuiltPrograms.Node, "--known-issues", "none");
             Assert.That(run.Code, Is.EqualTo(1), run.Output + run.Error);
 
             var results = await RunQuickCommandsAsync();

@@ -119,6 +119,24 @@ internal sealed class ReproSessionTests
             + "FAIL: X-1 is back; 1 still there, 1 gone.\n$"));
     }
 
+    [TestCase(true, "run the same command again", "1 gone, 3 not tried.\n")]
+    [TestCase(false, "known-issue --fixed X-1,X-2,X-3", "1 still there, 3 gone.\n")]
+    public async Task A_batch_goes_on_from_its_stored_results_and_has_no_row_for_what_it_never_tried(
+        bool isStopped, string next, string ending)
+    {
+        await using var output = new StringWriter();
+        var session = new ReproSession(new Build("X-1 X-4"), output, new CancellationToken(isStopped))
+        {
+            FindStored = issue => issue.Id == "X-1" ? new(Verdict.Valid, "stored") : null,
+        };
+
+        await session.TryAllAsync(Known.Issues);
+
+        Assert.That($"{output}".Contains("X-4", StringComparison.Ordinal), Is.Not.EqualTo(isStopped));
+        Assert.That($"{output}".Replace('\n', ' '), Does.Match(next.Replace(" ", " +", StringComparison.Ordinal)));
+        Assert.That($"{output}", Does.EndWith(ending));
+    }
+
     private static KnownIssue Bug(string id, string? root) =>
         new(id, "a link") { Root = root, Source = ["store/get.go Store.get"], Scenario = "rollout-quiet" };
 

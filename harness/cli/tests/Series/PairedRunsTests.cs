@@ -108,22 +108,6 @@ internal sealed class PairedRunsTests
         Assert.That(cause.Candidate.Runs, Is.LessThan(2));
     }
 
-    [TestCase(true, ExpectedResult = CauseStatus.New)]
-    [TestCase(false, ExpectedResult = CauseStatus.Accepted)]
-    public CauseStatus Only_the_chosen_bug_of_a_passing_run_is_compared_and_only_if_the_base_runs(bool runsBase)
-    {
-        var (chosen, other) = (Stale with { IsAccepted = true, Known = "U-1" }, Crash with { IsAccepted = true });
-        var run = Clean with { Symptoms = [chosen, other with { Known = "U-2" }, Count("reads", 3)] };
-        var group = new ComparisonGroup(shares: 1);
-        var runs = group.Begin(run, onlyBugs: ["U-1"]);
-
-        runs.Interruption = runsBase ? null : "the budget ended";
-        while (group.Next() is { } turn)
-            runs.Add(turn.IsBase ? Clean : run, turn.IsBase);
-
-        return runs.Conclude().Causes.Single().Status;
-    }
-
     [Test]
     public void Known_issues_with_one_signature_are_named()
     {

@@ -47,8 +47,20 @@ internal sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Cam
 
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
+    /// <summary>The ids of the listed bugs that no reproduction has shown on the build.</summary>
+    internal ImmutableArray<string> Unconfirmed { get; init; } = [];
+
+    /// <summary>The known issues that reports count, and that break promises.</summary>
+    internal ImmutableArray<KnownIssue> Confirmed => KnownIssues.RemoveAll(issue => Unconfirmed.Contains(issue.Id));
+
     /// <summary>Whether a run passes if all its violations are known issues.</summary>
     public bool AcceptsKnown { get; init; }
+
+    /// <param name="builds">What each build under test has shown.</param>
+    public Campaign WithConfirmations(IReadOnlyList<Confirmations> builds) => this with
+    {
+        Unconfirmed = [.. KnownIssues.Where(bug => !builds.Any(one => one.Confirms(bug))).Select(bug => bug.Id)],
+    };
 
     /// <summary>
     /// Allows a feature to stay untested if an accepted known issue lists it as missing and probing the build confirms
@@ -63,8 +75,8 @@ internal sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Cam
         return this with { Waivers = new Waivers(Waivers.Names.Union(lacks)) };
 
         // The machine need not support a fault that an open bug rules out anyway.
-        static bool Waives(KnownIssue issue, Untested item) => item.Reason == UntestedReason.Unsupported
+        bool Waives(KnownIssue issue, Untested item) => item.Reason == UntestedReason.Unsupported
             ? issue.Lacks.Contains(item.Name)
-            : issue.Avoid?.Faults.Contains(new AvoidedFault(item.Name)) == true;
+            : !Unconfirmed.Contains(issue.Id) && issue.Avoid?.Faults.Contains(new AvoidedFault(item.Name)) == true;
     }
 }

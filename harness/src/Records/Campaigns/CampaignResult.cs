@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -70,11 +69,6 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     public ImmutableArray<CampaignRun> Left =>
         [.. Campaign.Runs.ExceptBy(Final.Select(outcome => outcome.Run.Id), run => run.Id, StringComparer.Ordinal)];
 
-    /// <summary>
-    /// The known issues that appear fixed, because their triggers occurred often enough without the bug appearing.
-    /// </summary>
-    public ImmutableArray<KnownIssue> Mended => [.. Campaign.KnownIssues.Where(MayBeFixed)];
-
     /// <summary>Whether every run ended in a suite error without a verdict.</summary>
     public bool IsFailure =>
         !Final.IsEmpty && Final.All(outcome => outcome is { Judgement: null, Entry.GivenUp: false });
@@ -110,25 +104,4 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     }
 
     internal T? Find<T>() where T : class, IStageResult => Stages.OfType<T>().FirstOrDefault();
-
-    private bool MayBeFixed(KnownIssue issue)
-    {
-        var triggers = 0L;
-        foreach (var outcome in Outcomes)
-        {
-            if (outcome.Judgement is not { } verdict)
-                continue;
-            foreach (var found in verdict.Issues.Where(found => found.Id == issue.Id))
-            {
-                // A finding that the issue declined may be the same bug exceeding its known bounds.
-                if (found.HasSigns || !found.Declined.IsEmpty)
-                    return false;
-                if (outcome.Run.Name == issue.Scenario
-                    && outcome.Outcome is { NewCauses.IsEmpty: true, Undecided.IsEmpty: true })
-                    triggers += found.Triggers;
-            }
-        }
-
-        return triggers >= Math.Max(1, issue.Tries);
-    }
 }

@@ -12,6 +12,8 @@ internal static class FixedBugs
 {
     private const string FileName = "fixed-bugs.json";
 
+    private static readonly Lock Writing = new();
+
     private static readonly JsonSerializerOptions Json = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
@@ -21,8 +23,15 @@ internal static class FixedBugs
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
     };
 
-    public static void Write(string folder, IEnumerable<FixedBug> bugs) =>
-        AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, bugs, Json));
+    /// <summary>Adds results, in place of earlier ones of the same bugs. Stages may do so side by side.</summary>
+    public static void Write(string folder, IEnumerable<FixedBug> bugs)
+    {
+        lock (Writing)
+        {
+            var all = bugs.UnionBy(Read(folder), bug => bug.Id, StringComparer.Ordinal).ToList();
+            AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, all, Json));
+        }
+    }
 
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static ImmutableArray<FixedBug> Read(string folder)

@@ -84,36 +84,43 @@ internal static class RunJudge
         var checkers = Checkers(run, workload).AddRange(GoReports.FindCheckers(record));
         if (LeftoverChecker.AppliesTo(record))
             checkers = checkers.Add(new LeftoverChecker());
-        var verdict = FullStore.Apply(record, RunVerdict.Judge(record, checkers, cancellationToken));
+        var first = FullStore.Apply(record, RunVerdict.Judge(record, checkers, cancellationToken));
         var again = new SecondCheck(record, CheckAgain)
         {
             RequestOf = DescribeRequests(workload),
             Workloads = parts.Count > 0 ? [.. parts] : [new(run.Plan.Settings.Workload, run.History)],
         };
-        verdict = again.Apply(verdict, KnownCauses.Explain(run.KnownIssues, run.Plan, run.Timeline));
-        var causes = LeakChecker.AddStacks(record, GoReports.AddStacks(record, verdict.Causes));
-        causes = PointCauses.AddPoints(run.Timeline, causes);
+        var (trusting, earned) = (Explain(run.KnownIssues), run.KnownIssues);
+        var verdict = trusting;
+
+        // Another entry may take what an unconfirmed one has left.
+        while (run.Confirmations.ListUnearned(verdict, earned, run.Plan.Scenario?.Name) is [_, ..] unearned)
+            verdict = Explain(earned = earned.RemoveRange(unearned));
+        var withheld = run.KnownIssues.RemoveRange(earned);
         verdict = verdict with
         {
-            Causes = KnownCauses.Name(causes, run.KnownIssues, run.Timeline),
             Recoveries = RecoveryTimes.Measure(record, again.RequestOf),
             Situations = ReachedSituations.Of(run.Plan, run.Timeline),
-        };
-        verdict = KnownCauses.ApplyLegacyAcceptance(verdict, run.KnownIssues, record);
-        verdict = verdict with
-        {
             AcceptsKnown = run.AcceptsKnown ?? run.Subject.AcceptsKnown,
             Causes = [.. verdict.Causes.Select(cause => StaleReadProof.AddTo(cause, run.History))],
         };
-        return UnfixedCauses.LabelRegressions(verdict, run.FixedIssues, () =>
-            run.FixedIssues.All(issue => issue.Explanations.IsEmpty)
-                ? verdict with { Causes = KnownCauses.Name(verdict.Causes, run.ListedIssues, run.Timeline) }
-                : Evaluate(run with { KnownIssues = run.ListedIssues }, workload, record, parts, cancellationToken));
+        return UnfixedCauses.LabelRegressions(
+            UnfixedCauses.LabelResembling(verdict, withheld, trusting),
+            run.FixedIssues,
+            () => Explain(run.ListedIssues.RemoveAll(issue => withheld.Any(one => one.Id == issue.Id))));
+
+        RunVerdict Explain(ImmutableArray<KnownIssue> issues)
+        {
+            var explained = again.Apply(first, KnownCauses.Explain(issues, run.Plan, run.Timeline));
+            var causes = LeakChecker.AddStacks(record, GoReports.AddStacks(record, explained.Causes));
+            causes = KnownCauses.Name(PointCauses.AddPoints(run.Timeline, causes), issues, run.Timeline);
+            return KnownCauses.ApplyLegacyAcceptance(explained with { Causes = causes }, issues, record);
+        }
 
         // A full store puts a result of its own before those of the checkers.
         CheckResult CheckAgain(int place, RunRecord corrected)
         {
-            var checker = checkers[place - (verdict.Results.Length - checkers.Length)];
+            var checker = checkers[place - (first.Results.Length - checkers.Length)];
             return FullStore.Apply(record, RunVerdict.Judge(corrected, [checker], cancellationToken)).Results[^1];
         }
     }

@@ -29,10 +29,7 @@ internal sealed record KnownIssue(string Id, string Link)
     [JsonPropertyName("explains")]
     public ImmutableArray<IssueExplanation> Explanations { get; init; } = [];
 
-    /// <summary>
-    /// How many times the trigger must occur without the bug before it is reported as possibly fixed. A race needs more
-    /// than one.
-    /// </summary>
+    /// <summary>How often the trigger must occur without the bug for it to be gone. A race needs several.</summary>
     public int Tries { get; init; } = 1;
 
     /// <summary>
@@ -56,7 +53,7 @@ internal sealed record KnownIssue(string Id, string Link)
     /// </summary>
     public ImmutableArray<string> Consequences { get; init; } = [];
 
-    /// <summary>The scenario that reproduces the bug. If it passes, the bug may be fixed.</summary>
+    /// <summary>The scenario that provokes the bug, and so runs without its <see cref="Avoid"/>.</summary>
     public string? Scenario { get; init; }
 
     /// <summary>The failure mode to match, as in <c>verdict.json</c>; null for any.</summary>
@@ -172,6 +169,10 @@ internal sealed record KnownIssue(string Id, string Link)
     /// <summary>Checks whether a scenario is the issue's reproduction or is named after its id.</summary>
     internal bool IsProvokedBy(string? scenario) =>
         scenario is not null && (scenario == Scenario || scenario.Equals(Id, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Checks whether a run of a scenario is what <c>repro</c> would make.</summary>
+    internal bool IsReproducedBy(string? scenario) => scenario is not null && ReproducedBy is { } name
+        && (name == scenario || (name.EndsWith(".json", StringComparison.Ordinal) && IsProvokedBy(scenario)));
 
     /// <summary>Returns the explanations, with missing signatures filled in from the entry.</summary>
     internal ImmutableArray<IssueExplanation> CompleteExplanations() =>

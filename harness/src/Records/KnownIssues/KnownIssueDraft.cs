@@ -48,6 +48,8 @@ internal static class KnownIssueDraft
             (entry["needs"], entry["reproduction"]) = ("requests", new JsonObject { ["run"] = requests });
         else if (scenario is not null)
             entry["scenario"] = scenario;
+        else if (occurrences[0].Plan is { } plan && (dropped.Count > 0 || CauseGravity.IsGrave(cause)))
+            entry["reproduction"] = new JsonObject { ["run"] = plan };
         if (dropped.Count > 0)
             entry["avoid"] = new JsonObject { ["commands"] = dropped };
         return entry;

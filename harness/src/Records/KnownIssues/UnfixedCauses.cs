@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Labels failure causes with the bugs that have regressed or that <c>repro</c> found still present.</summary>
+/// <summary>Labels failure causes with listed bugs that do not excuse them.</summary>
 internal static class UnfixedCauses
 {
     /// <summary>
@@ -15,17 +15,38 @@ internal static class UnfixedCauses
     /// <param name="fixedBugs">Those entries.</param>
     /// <param name="checkWithAll">Checks the run with every entry.</param>
     public static RunVerdict LabelRegressions(
-        RunVerdict verdict, ImmutableArray<KnownIssue> fixedBugs, Func<RunVerdict> checkWithAll)
+        RunVerdict verdict, ImmutableArray<KnownIssue> fixedBugs, Func<RunVerdict> checkWithAll) =>
+        Label(verdict, fixedBugs, checkWithAll, (cause, bugs) => Name(cause, bugs, "is back"));
+
+    /// <summary>Labels the new failures that unconfirmed entries would have excused.</summary>
+    /// <param name="verdict">The result without those entries.</param>
+    /// <param name="trusting">The result with them.</param>
+    public static RunVerdict LabelResembling(
+        RunVerdict verdict, ImmutableArray<KnownIssue> unconfirmed, RunVerdict trusting) => Label(
+        verdict.Causes.All(CauseIdentity.IsCovered)
+            ? verdict
+            : verdict with { Resembled = [.. unconfirmed.Select(issue => issue.Id)] },
+        unconfirmed,
+        () => trusting,
+        (cause, bugs) => string.Join(", ", bugs.Select(bug => bug.Id)) is not "" and var ids
+            ? cause with { What = $"like {ids}, which is unconfirmed: {cause.What}" }
+            : cause);
+
+    private static RunVerdict Label(
+        RunVerdict verdict,
+        ImmutableArray<KnownIssue> bugs,
+        Func<RunVerdict> checkWithAll,
+        Func<Cause, IEnumerable<KnownIssue>, Cause> label)
     {
-        if (fixedBugs.IsEmpty || verdict.Verdict != Verdict.Invalid || verdict.Causes.All(CauseIdentity.IsCovered))
+        if (bugs.IsEmpty || verdict.Verdict != Verdict.Invalid || verdict.Causes.All(CauseIdentity.IsCovered))
             return verdict;
         var again = checkWithAll().Causes;
         var shown = (
-            from issue in fixedBugs
+            from issue in bugs
             from cause in again
             where IssueReference.Names(cause.Known, issue)
             select (Issue: issue, Cause: cause)).ToList();
-        return verdict with { Causes = [.. verdict.Causes.Select(cause => Name(cause, FindBugs(cause), "is back"))] };
+        return verdict with { Causes = [.. verdict.Causes.Select(cause => label(cause, FindBugs(cause)))] };
 
         IEnumerable<KnownIssue> FindBugs(Cause cause)
         {

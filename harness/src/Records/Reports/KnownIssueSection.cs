@@ -7,12 +7,12 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>
-/// Reports which evidence known issues explained, why similar issues did not match, and which may be fixed.
+/// Reports which evidence known issues explained, why similar issues did not match, and which are unconfirmed.
 /// </summary>
 internal static class KnownIssueSection
 {
     public static IEnumerable<string> Lines(StoredRun run, RunVerdict verdict) =>
-        Excused(verdict).Concat(NotExcused(run, verdict)).Concat(MayBeFixed(run, verdict));
+        Excused(verdict).Concat(NotExcused(run, verdict)).Concat(Unconfirmed(run, verdict));
 
     public static IEnumerable<string> Excused(RunVerdict verdict) => verdict.Issues
         .Where(issue => issue.Showed)
@@ -26,7 +26,7 @@ internal static class KnownIssueSection
 
     public static IEnumerable<string> NotExcused(StoredRun run, RunVerdict verdict) =>
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
-        where !IsAllNamed(verdict)
+        where !IsAllNamed(verdict) && !verdict.Resembled.Contains(issue.Id)
         let declined = verdict.Issues.Where(outcome => outcome.Id == issue.Id).SelectMany(outcome => outcome.Declined).ToList()
         let hint = SuggestSignature(issue, verdict)
         where declined.Count > 0 || IsResembled(issue, verdict) || hint is not null
@@ -38,14 +38,25 @@ internal static class KnownIssueSection
             : "a cause has its signature, but lacks its trigger or exceeds its bounds"
         select PrintableText.Of($"{issue.Id}: {reason}");
 
-    public static IEnumerable<string> MayBeFixed(StoredRun run, RunVerdict verdict) =>
-        from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
-        where issue.IsProvokedBy(run.Plan.Scenario?.Name)
-        where KnownCauses.Accept(verdict) == Verdict.Valid
-        from outcome in verdict.Issues
-        where outcome.Id == issue.Id && !outcome.HasSigns && outcome.Triggers >= issue.Tries
-        select PrintableText.Of(
-            $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
+    /// <summary>Names the unconfirmed entries that have excused something, or would have.</summary>
+    public static IEnumerable<string> Unconfirmed(StoredRun run, RunVerdict verdict)
+    {
+        var (bugs, standings) = (run.KnownIssues.RemoveAll(issue => !issue.IsBug), run.Confirmations.Standings);
+        if (standings.IsEmpty)
+            return bugs.IsEmpty ? [] : ["the list is unconfirmed, since this run stored no trials of its bugs"];
+        return
+            from issue in bugs
+            let isWithheld = verdict.Resembled.Contains(issue.Id)
+            where isWithheld || verdict.Causes.Any(cause => IssueReference.Names(cause.Known, issue))
+            let reason = standings.ContainsKey(issue.Id) ? run.Confirmations[issue] : default(Standing?)
+            where reason != Standing.Shown && !issue.IsReproducedBy(run.Plan.Scenario?.Name)
+            select PrintableText.Of($"{issue.Id} is unconfirmed" + reason switch
+            {
+                null => ", since it was listed after this run",
+                Standing.NoReproduction => ": without a reproduction here, it excuses only what is not grave",
+                _ => $": it excuses nothing until elastickv-jepsen repro {issue.Id} shows it on this build",
+            });
+    }
 
     /// <summary>Returns the source locations listed by the known or regressed issues behind a cause.</summary>
     public static IEnumerable<string> FindSource(StoredRun run, Cause cause) => run.KnownIssues

@@ -47,7 +47,7 @@ internal static class RunDigest
             .. FormatKnownCauses(run, folded),
             .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? FindExcused(verdict) : [], 2),
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),
-            .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
+            .. Label("Listed:", KnownIssueSection.Unconfirmed(run, verdict), 2),
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
             .. Label("Refused:", FindRefusedWorkarounds(run), 2),
             .. Label("Left out:", FindRemovedFaults(run, verdict), 1),

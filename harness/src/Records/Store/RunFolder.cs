@@ -43,6 +43,8 @@ internal sealed record RunFolder(string Root)
 
     public string Verdict => Path.Combine(Root, "verdict.json");
 
+    public string Confirmations => Path.Combine(Root, "known-issues", "confirmations.json");
+
     public string Summary => Path.Combine(Root, "summary.txt");
 
     public string Report => Path.Combine(Root, "report.html");

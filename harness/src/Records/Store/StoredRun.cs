@@ -46,6 +46,9 @@ internal sealed record StoredRun
     /// <summary>The open known issues against which the run is checked.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
+    /// <summary>Which of the known issues the build had shown when the run was first checked.</summary>
+    internal Confirmations Confirmations { get; init; } = Confirmations.None;
+
     /// <summary>All listed issues in order, including fixed ones; empty if unavailable.</summary>
     internal ImmutableArray<KnownIssue> ListedIssues { get; init; } = [];
 
@@ -125,6 +128,7 @@ internal sealed record StoredRun
             Timeline = timeline,
             Disks = StoredDisks.Of(folder, plan, timeline),
             Kek = ReadOnlyMemory<byte>.Empty,
+            Confirmations = Confirmations.Read(folder.Confirmations),
         };
     }
 }

@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
@@ -9,29 +11,29 @@ internal sealed class CampaignIssueTests
 {
     private static readonly KnownIssue Race = new("U-08", "link") { Scenario = "race", Tries = 10 };
 
-    [TestCase(0, 0, Verdict.Valid, false)]
-    [TestCase(5, 4, Verdict.Valid, false)]
-    [TestCase(5, 5, Verdict.Valid, true)]
-    [TestCase(5, 5, Verdict.Unknown, false)]
-    [TestCase(5, 5, Verdict.Invalid, false)]
-    public void An_issue_may_be_fixed_after_enough_triggers_in_runs_that_passed(
-        int first, int second, Verdict ofSecond, bool mayBeFixed)
+    [TestCase(Standing.Shown, true)]
+    [TestCase(Standing.NotShown, false)]
+    [TestCase(Standing.Untried, false)]
+    [TestCase(Standing.NoReproduction, false)]
+    public void Only_a_confirmed_bug_is_counted_breaks_a_promise_and_waives_a_fault(Standing standing, bool counts)
     {
-        var result = Result(
-            Outcome("race", 1, Verdict.Valid, new(Race.Id) { Triggers = first }),
-            Outcome("race", 2, ofSecond, new(Race.Id) { Triggers = second }));
+        var bug = Race with
+        {
+            Harms = [Harm.LosesData],
+            Breaks = ["linearizable"],
+            Avoid = new() { Faults = [new("kill")] },
+        };
+        var result = Result(Outcome("other", 1, Verdict.Valid, new(Race.Id)));
+        var campaign = (result.Campaign with { KnownIssues = [bug] })
+            .WithConfirmations([new(Confirmations.None.Standings.Add(bug.Id, standing))]);
+        result = result with { Campaign = campaign };
 
-        Assert.That(result.Mended.Contains(Race), Is.EqualTo(mayBeFixed));
-    }
+        var harm = HarmSection.Describe(result).Lead;
+        var waived = campaign.WaiveLacks([new(UntestedReason.NotApplicable, "kill", "")]).Waivers;
 
-    [Test]
-    public void An_issue_is_not_fixed_if_any_run_showed_it_or_something_like_it([Values] bool showed)
-    {
-        var result = Result(
-            Outcome("race", 1, Verdict.Valid, new(Race.Id) { Triggers = 99 }),
-            Outcome("other", 1, Verdict.Invalid, new(Race.Id) { HasSigns = showed, Declined = showed ? [] : ["late"] }));
-
-        Assert.That(result.Mended, Is.Empty);
+        Assert.That(harm, counts ? Does.StartWith("Yes.") : Does.StartWith("No").And.EndWith("1 unconfirmed bug."));
+        Assert.That(PromiseRow.ListAll(result).Any(row => row.Status == PromiseStatus.Known), Is.EqualTo(counts));
+        Assert.That(waived.Cover("kill"), Is.EqualTo(counts));
     }
 
     [TestCase("race")]

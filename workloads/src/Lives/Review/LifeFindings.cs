@@ -69,6 +69,13 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         }
     }
 
+    /// <summary>Takes its excuses from an open bug that the candidate has not shown. Its fix still counts.</summary>
+    public void Withdraw(string id)
+    {
+        lock (_lock)
+            Bugs = Bugs with { Open = [.. Bugs.Open.Where(issue => issue.Id != id)] };
+    }
+
     /// <summary>Checks whether a replay of a bug's shortest life may still prove that it is fixed.</summary>
     public bool MayProveFix(KnownIssue issue, Life life)
     {
@@ -157,8 +164,7 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
             earlier = step.IsStopped ? null : _records.GetValueOrDefault($"{step}");
         var before = earlier is null ? StepReview.Start : Review(earlier);
         var parent = earlier?.Life.Depth == life.Depth - 1 ? earlier : null;
-        object inputs =
-            (before, parent?.Keys, record.Trials.Count, record.CleanTrials, Bugs.Gone.Length, _memory.Version);
+        object inputs = (before, parent?.Keys, record.Trials.Count, record.CleanTrials, Bugs, _memory.Version);
         if (record.Cached is var (cached, known) && known.Equals(inputs))
             return cached;
         var review = StepReview.Create(record, before, parent?.Keys, Bugs, _memory);

@@ -114,14 +114,13 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
         validate?.Invoke(order);
-        if (!source.NeedsProbe || order.IsDryRun)
+        if (order.IsDryRun)
             return order;
 
         // Planning came first so that bad input is refused before anything starts.
         known = await ChooseListAsync(parsed, order, stop);
-        foreach (var (index, subject) in subjects.Index())
-            subjects = subjects.SetItem(index, await CampaignPreflight.ProbeAsync(
-                subject with { Known = known }, order.Store, parsed.InvocationConfiguration.Output, stop));
+        subjects = await CampaignPreflight.PrepareAsync(
+            order with { KnownIssues = known }, source.NeedsProbe, parsed.InvocationConfiguration.Output, stop);
         return PlanFor(jobs);
 
         CampaignOrder PlanFor(int plannedJobs)
@@ -146,7 +145,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                     AcceptsKnown = known.Accepts,
                     RequiredPromises = required,
                     Shard = shard,
-                },
+                }.WithConfirmations([.. subjects.Select(subject => subject.Known.Confirmations)]),
                 Kind = kind,
                 FailsFast = parsed.GetValue(_failFast),
                 IsDryRun = parsed.GetValue(_dryRun),
@@ -158,7 +157,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Jobs = jobs,
                 ChooseFor = definition.OffersChoice ? PlanFor : null,
                 Subjects = subjects,
-                KnownIssues = known,
+                KnownIssues = subjects[0].Known,
                 Archive = archive,
                 Against = against,
                 LastGood = lastGood,

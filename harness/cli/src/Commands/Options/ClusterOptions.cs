@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
@@ -94,11 +96,23 @@ internal sealed class ClusterOptions
             },
             stop);
 
-    /// <summary>
-    /// Returns the known-issue workarounds for a new plan, except those for issues that the scenario reproduces.
-    /// </summary>
-    public ImmutableArray<Avoidance> Avoidances(ParseResult parsed, DriverChoice driver, string? scenario) =>
-        _known.Read(parsed).FindAvoidances(Name(parsed, driver), scenario);
+    /// <summary>Returns the known issues for a new plan, after trying the bugs that it would avoid.</summary>
+    /// <param name="setup">The settings that the options give every node.</param>
+    /// <param name="scenario">The scenario, whose own bugs are not avoided; null for none.</param>
+    /// <param name="startsNodes">False to take the list at its word, as a dry run does.</param>
+    public async Task<(KnownIssueChoice Known, ImmutableArray<Avoidance> Avoid)> ConfirmAsync(
+        ParseResult parsed, DriverChoice driver, PlanSettings setup, string? scenario, bool startsNodes,
+        CancellationToken stop)
+    {
+        var build = Read(parsed, driver, NodeSupport.EmptyPlan(setup), NodeSupport.FolderName);
+        var known = !startsNodes ? build.KnownIssues : await BugTrials.PrepareAsync(
+            build,
+            issue => BugTrials.Avoids(issue) && !issue.IsProvokedBy(scenario),
+            Timeout.InfiniteTimeSpan,
+            parsed.InvocationConfiguration.Output,
+            stop);
+        return (known, known.FindAvoidances(build.Subject, scenario));
+    }
 
     /// <summary>Builds the run request for a plan from the parsed options.</summary>
     /// <exception cref="BadInputException">The options do not fit the plan.</exception>
@@ -117,7 +131,7 @@ internal sealed class ClusterOptions
         var (known, client) = (_known.Read(parsed, replayed), parsed.GetRequiredValue(_client));
         var node = _programs.AddTo(_upgrade.AddTo(Name(parsed, driver), parsed), parsed);
         PlanPrograms.Locate(plan, node);
-        return new RolloutRequest
+        var request = new RolloutRequest
         {
             Plan = plan,
             Driver = driver,
@@ -137,6 +151,7 @@ internal sealed class ClusterOptions
             Store = parsed.GetRequiredValue(_store),
             Name = name,
         };
+        return request with { KnownIssues = BugTrials.AddTo(request, parsed.InvocationConfiguration.Output) };
     }
 
     private RunSubject Name(ParseResult parsed, DriverChoice driver) =>

@@ -39,7 +39,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var name = parsed.GetRequiredValue(_name);
         if (parsed.GetValue(_plan) is not { } file)
-            return _cluster.Read(parsed, driver, await MakePlanAsync(parsed, driver, stop), name);
+            return await CreateAsync(parsed, driver, name, stop);
         var plan = ReadPlan(parsed, file);
         var run = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(file))!);
         return _cluster.Read(parsed, driver, plan, name, run) with { PlanPath = file, Recorded = run.ReadSubject() };
@@ -65,24 +65,34 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
             : plan with { Settings = plan.Settings with { AdminBinary = parsed.GetValue<string>("--admin-binary") } };
     }
 
-    private async Task<Plan> MakePlanAsync(ParseResult parsed, DriverChoice driver, CancellationToken stop)
+    private RandomPlanRequest ReadWanted(ParseResult parsed, ImmutableArray<Avoidance> avoid)
     {
         var wanted = _random.Read(parsed, RandomPlans.Defaults with
         {
             Upgrades = _cluster.Upgrades(parsed),
             KeepsOneGroup = _cluster.EngineCount(parsed) > 0,
-            Avoid = _cluster.Avoidances(parsed, driver, scenario: null),
+            Avoid = avoid,
         });
-        if (_cluster.EngineCount(parsed) is > 0 and var engines)
-            wanted = wanted with { Load = wanted.Load.Then(settings => settings with { Nodes = engines }) };
+        return _cluster.EngineCount(parsed) is > 0 and var engines
+            ? wanted with { Load = wanted.Load.Then(settings => settings with { Nodes = engines }) }
+            : wanted;
+    }
+
+    private async Task<RolloutRequest> CreateAsync(
+        ParseResult parsed, DriverChoice driver, string name, CancellationToken stop)
+    {
+        var wanted = ReadWanted(parsed, avoid: []);
         wanted.Check(driver.Driver, faults);
         var files = _requests.Read(parsed);
+        var (known, avoid) = await _cluster.ConfirmAsync(
+            parsed, driver, wanted.Settings, scenario: null, startsNodes: Abilities is null, stop);
+        wanted = ReadWanted(parsed, avoid);
         var (machine, node) = wanted.NeedsProbe
             ? Abilities ?? await ProbeAsync(parsed, driver, wanted.Settings, stop)
             : (MachineAbilities.OfProcesses, NodeSupport.Everything);
         var plan = wanted.Generate(driver.Driver, machine, node, faults);
         files.CheckUsedBy(plan, parsed.InvocationConfiguration.Output);
-        return files.AddTo(plan);
+        return _cluster.Read(parsed, driver, files.AddTo(plan), name) with { KnownIssues = known };
     }
 
     private async Task<(MachineAbilities Machine, NodeSupport Node)> ProbeAsync(

@@ -37,7 +37,8 @@ internal sealed class ScenarioOptions
 
     /// <summary>Returns one run request per <c>--repeat</c>, with consecutive seeds.</summary>
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
-    public async Task<IReadOnlyList<RolloutRequest>> ReadAsync(ParseResult parsed, CancellationToken stop)
+    public async Task<IReadOnlyList<RolloutRequest>> ReadAsync(
+        ParseResult parsed, CancellationToken stop, bool isDryRun = false)
     {
         var (scenario, defect) = await FindAsync(parsed.GetRequiredValue(_scenario), stop);
         if (parsed.GetValue(_timeLimit) is { } seconds)
@@ -45,14 +46,21 @@ internal sealed class ScenarioOptions
         var repeat = Repeat.Read(parsed);
         var driver = await _cluster.FindDriverAsync(parsed, stop);
         var first = parsed.GetValue(_seed) ?? scenario.Seed ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
-        var setup = _setup.Read(parsed).Avoiding(_cluster.Avoidances(parsed, driver, scenario.Name));
+        var setup = _setup.Read(parsed);
         if (defect is not null && setup.ApplyTo(ScenarioSetup.Usual).Defect is null && !_cluster.NamesNode(parsed))
             setup = setup.Then(defect.PlantIn);
         var files = _requests.Read(parsed);
+
+        // Planning comes first, so that bad input is refused before anything starts.
+        var draft = _cluster.Read(parsed, driver, scenario.PlanOf(first, setup), scenario.Name).Plan.Settings;
+        var nodes = setup.ApplyTo(ScenarioSetup.Usual) with { Nodes = draft.Nodes, Upgrades = draft.Upgrades };
+        var (known, avoid) = await _cluster.ConfirmAsync(parsed, driver, nodes, scenario.Name, !isDryRun, stop);
+        setup = setup.Avoiding(avoid);
         var plans = Enumerable.Range(0, repeat)
             .Select(run => files.AddTo(scenario.PlanOf(unchecked(first + (ulong)run), setup))).ToList();
         files.CheckUsedBy(plans[0], parsed.InvocationConfiguration.Output);
-        return plans.ConvertAll(plan => _cluster.Read(parsed, driver, plan, scenario.Name));
+        return plans.ConvertAll(plan =>
+            _cluster.Read(parsed, driver, plan, scenario.Name) with { KnownIssues = known });
     }
 
     /// <summary>

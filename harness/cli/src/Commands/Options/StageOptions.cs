@@ -30,6 +30,7 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
             order is { RunShard: not null, Against: { } against } ? new BaseStage(order, against, faults) : null,
             order is { RunShard: not null, Kind.SweepsAllPoints: false } ? new RequestsStage(order) : null,
             order.LastGood is { } lastGood ? new LastGoodStage(order, lastGood, faults) : null,
+            ReturnedBugsStage.Plan(order),
             CostStage.Plan(order, _duration.Read(parsed), defaults => _budgets.Read(parsed, defaults)),
         ];
         return [.. stages.OfType<ICampaignStage>()];

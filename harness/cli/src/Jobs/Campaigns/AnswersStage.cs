@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
@@ -86,7 +87,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         {
             context.Stop.ThrowIfCancellationRequested();
             var stored = request.Base is not null && order.Against is { } against
-                ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, context.Stop))
+                ? CacheFile.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, context.Stop))
                 : null;
             var asked = request with { Node = context.CountPointsOf(request.Node), BaseFolder = stored };
             session = new(asked with { Proven = Record }, folder, context.Queue, context.Output)

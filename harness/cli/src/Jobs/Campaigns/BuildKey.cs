@@ -23,9 +23,6 @@ internal static class BuildKey
 
     private static readonly byte[] GoHeader = [0xFF, .. " Go buildinf:"u8];
 
-    public static string NameFolder(string store, string key) =>
-        Path.Combine(store, "base-results", key.Split(':')[^1]);
-
     public static async Task<string> FindAsync(BaseBuild against, EngineAddress? engine, CancellationToken stop)
     {
         var build = against.Node;

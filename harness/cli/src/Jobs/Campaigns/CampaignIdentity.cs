@@ -68,6 +68,8 @@ internal static class CampaignIdentity
         };
         foreach (var subject in order.Subjects)
             shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
+        if (order.KnownIssues.FindAvoidances(order.Subjects[0].Node, scenario: null) is [_, ..] avoid)
+            shared["confirmed bugs (repeat the shard with fewer)"] = string.Join(' ', avoid.Select(one => one.Issue));
         if (order.IsSeparate)
             shared["--separate"] = "given";
         if (order.LastGood is { } lastGood)

@@ -52,11 +52,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     public bool Fits(Scenario scenario) =>
         !(_usual.Unencrypted && scenario.NeedsEncryption) && scenario.Fits(subject.Setup.ApplyTo(ScenarioSetup.Usual));
 
-    /// <summary>Checks whether a scenario is expected to trigger an open known issue on this build.</summary>
+    /// <summary>Checks whether a scenario is expected to trigger a confirmed bug of this build.</summary>
     public bool ShowsKnownIssue(string scenario) =>
-        subject.Known.Issues.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node))
-        || subject.Known.Fixed.Any(issue => issue.Scenario == scenario
-            && subject.Known.Issues.Any(open => issue.Despite.Contains(open.Id)));
+        subject.Known.Confirmed.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node))
+        || subject.Known.Listed.Any(issue => issue.Scenario == scenario
+            && subject.Known.Confirmed.Any(open => issue.Despite.Contains(open.Id)));
 
     /// <summary>Returns the runs of a part that this machine and node can attempt.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
@@ -85,7 +85,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         : null;
 
     /// <summary>
-    /// Plans one reproduction run for each known issue with a workaround, to detect a fix. Other runs of that scenario
+    /// Plans one reproduction run for each known issue with a workaround, to show its harm. Other runs of that scenario
     /// are replaced: they would also run without the workaround.
     /// </summary>
     /// <param name="runs">The runs that are planned anyway; the first of a scenario gives the seed.</param>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -7,30 +8,34 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Probes each node build's capabilities by starting it once before the first run.</summary>
+/// <summary>Finds out each build's listed bugs and capabilities before the first run.</summary>
 internal static class CampaignPreflight
 {
-    /// <summary>Returns the subject with its probed capabilities, or unchanged if it fails to start.</summary>
-    public static async Task<CampaignSubject> ProbeAsync(CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
+    /// <summary>Returns the subjects with their confirmed bugs, and their capabilities if those are needed.</summary>
+    public static async Task<ImmutableArray<CampaignSubject>> PrepareAsync(
+        CampaignOrder order, bool needsProbe, TextWriter output, CancellationToken stop)
     {
-        var settings = RandomPlans.Defaults with { ElectionTimeout = ScenarioSetup.Usual.ElectionTimeout };
-        var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(settings));
-        var request = subject.CreateRequest(plan, NodeSupport.FolderName, store);
-        try
+        var prepared = new List<CampaignSubject>();
+        foreach (var listed in order.Subjects.Select(subject => subject with { Known = order.KnownIssues }))
         {
-            var support = await NodeSupport.ProbeAsync(request, output, stop);
-            return subject with { Support = support, Elections = new() };
+            var build = listed.CreateTrialRequest(order.Store);
+            var known = await BugTrials.PrepareAsync(build, IsNeeded, order.Budget, output, stop);
+            var subject = listed with { Known = known };
+            prepared.Add(needsProbe ? await ProbeAsync(subject, order.Store, output, stop) : subject);
         }
-        catch (ClusterException exception)
-        {
-            // The runs meet the same problem, and the campaign's reports record it.
-            output.WriteLine($"the probe failed: {ErrorLine.Of(exception.Message)}");
-            return subject;
-        }
+
+        return [.. prepared];
+
+        // A promise must not count as kept only because no run has met the bug that breaks it.
+        bool IsNeeded(KnownIssue issue) => BugTrials.Avoids(issue)
+            || (BugTrials.IsQuick(issue) && IssuePromises.List(issue).Any(id =>
+                order.Kind.Name == CampaignCatalogue.Gate || order.Campaign.RequiredPromises.Contains(id)));
     }
 
     /// <summary>Returns the planned items that the node or machine cannot test.</summary>
@@ -50,4 +55,24 @@ internal static class CampaignPreflight
         from fault in FaultCatalogue.All
         where fault.Has(FaultTraits.Nightly) && !runs.Any(run => run.Plan.Injects(one => one.Name == fault.Name))
         select new Untested(UntestedReason.LeftOut, fault.Name, "only the nightly campaign injects it");
+
+    /// <summary>Returns the subject with its probed capabilities, or unchanged if it fails to start.</summary>
+    private static async Task<CampaignSubject> ProbeAsync(
+        CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
+    {
+        var settings = RandomPlans.Defaults with { ElectionTimeout = ScenarioSetup.Usual.ElectionTimeout };
+        var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(settings));
+        var request = subject.CreateRequest(plan, NodeSupport.FolderName, store);
+        try
+        {
+            var support = await NodeSupport.ProbeAsync(request, output, stop);
+            return subject with { Support = support, Elections = new() };
+        }
+        catch (ClusterException exception)
+        {
+            // The runs meet the same problem, and the campaign's reports record it.
+            output.WriteLine($"the probe failed: {ErrorLine.Of(exception.Message)}");
+            return subject;
+        }
+    }
 }

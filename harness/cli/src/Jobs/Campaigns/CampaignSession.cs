@@ -79,6 +79,9 @@ internal static class CampaignSession
             Runs = new(campaign, []),
         };
         var isFinished = await runner.RunAsync(stages, expected);
+        var confirmations = await Task.WhenAll(order.Subjects.Select(subject =>
+            subject.Known.Trials?.ReadAsync(signals.Abandon) ?? Task.FromResult(subject.Known.Confirmations)));
+        runner.Runs = runner.Runs with { Campaign = runner.Runs.Campaign.WithConfirmations(confirmations) };
         ShardFile.Write(folder, runner.Runs.Campaign, order.Shard, shared);
         var coverage = await CampaignCoverage.WriteAsync(order.Store, campaign, folder, output, signals.Stop);
         if (order.Points is { } targets)

@@ -47,6 +47,10 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
     public Overrides SetupFor(string? scenario) => Setup.Avoiding(Known.FindAvoidances(Node, scenario));
 
+    /// <summary>Returns the build and its set-up, for the trials of listed bugs.</summary>
+    public RolloutRequest CreateTrialRequest(string store) =>
+        CreateRequest(NodeSupport.EmptyPlan(Setup.ApplyTo(RandomPlans.Defaults)), NodeSupport.FolderName, store);
+
     public RolloutRequest CreateRequest(Plan plan, string name, string store) => new()
     {
         Plan = plan,

@@ -37,7 +37,7 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
         try
         {
             return order is { Kind.IsAboutChange: true, Against: { } against }
-                ? new(order, stages, BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, null, stop)))
+                ? new(order, stages, CacheFile.NameFolder(order.Store, await BuildKey.FindAsync(against, null, stop)))
                 : new(order, stages);
         }
         catch (Exception failure) when (failure is ClusterException or EngineException or IOException)

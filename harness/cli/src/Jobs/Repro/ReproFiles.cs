@@ -40,6 +40,12 @@ internal sealed class ReproFiles(KnownIssueChoice known)
         ? ScenarioFile.Parse(Read(issue, name), name)
         : null;
 
+    /// <summary>Returns the text of the issue's request or scenario file; null if it has none.</summary>
+    public string? FindText(KnownIssue issue) =>
+        issue.ReproducedBy is { } name && (RequestFile.IsPath(name) || ScenarioFile.IsPath(name))
+            ? Read(issue, name)
+            : null;
+
     /// <summary>Lists the lives that show a bug: its shortest ones, or else the one that its request file is.</summary>
     public IEnumerable<Life> ListLives(KnownIssue issue)
     {
@@ -85,7 +91,7 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     /// <exception cref="PlanException">There is no such scenario, or it does not fit the setup.</exception>
     public Plan CreatePlan(KnownIssue issue, RunSubject node, Overrides setup, ulong seed)
     {
-        var others = known.Issues.RemoveAll(other => other.Id == issue.Id || issue.Despite.Contains(other.Id));
+        var others = known.Confirmed.RemoveAll(other => other.Id == issue.Id || issue.Despite.Contains(other.Id));
         setup = setup.Avoiding(KnownCauses.Avoidances(others, node, scenario: null));
         return FindScenario(issue)?.PlanOf(seed, setup) ?? PlanBuiltIn(issue.ReproducedBy!, seed, setup);
     }

@@ -23,6 +23,12 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>Whether the bug's own symptom has shown. For a plain request file, every failure does.</summary>
     public bool ShowsBug => Verdict == Verdict.Invalid && !IsOtherFailure;
 
+    /// <summary>Whether the reproduction needs what this build or machine lacks.</summary>
+    public bool IsUnsupported { get; init; }
+
+    /// <summary>False if a cluster or plan could not be set up.</summary>
+    public bool HasStarted { get; init; } = true;
+
     public string Status => Verdict switch
     {
         Verdict.Invalid => ShowsBug ? "still there" : "fail",

@@ -24,6 +24,9 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     /// <summary>The options that name the tested build and the known issues, for a printed command.</summary>
     public IReadOnlyList<string> BuildOptions { get; init; } = [];
 
+    /// <summary>Returns a bug's result from an earlier command; null if a batch is not to be resumed.</summary>
+    public Func<KnownIssue, ReproResult?>? FindStored { get; init; }
+
     private static string Round(TimeSpan time) => $"about {Math.Max(1, (int)Math.Round(time.TotalMinutes))} min";
 
     public async Task<Verdict> TryOneAsync(KnownIssue issue)
@@ -40,12 +43,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     /// </summary>
     public async Task<Verdict> TryAllAsync(IReadOnlyList<KnownIssue> issues)
     {
-        var files = new ReproFiles(Known);
-        var time = issues.Aggregate(TimeSpan.Zero, (sum, issue) => sum + files.Estimate(issue));
-        PrintWrapped($"Trying {issues.Count} reproductions, for {Round(time)}. Ctrl-C shows the results so far.");
-        var rows = new List<(KnownIssue Issue, ReproResult Result)>();
-        foreach (var issue in issues)
-            rows.Add((issue, await TryAmongOthersAsync(issue, $"[{rows.Count + 1}/{issues.Count}] ")));
+        var rows = await CollectAsync(issues);
         var cells =
             from row in rows
             let harm = PlainReproductions.Includes(row.Issue) ? "" : HarmOrder.Describe(row.Issue.MainHarm)
@@ -69,10 +67,14 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             Print([$"{Name(issue, result)}: {result.Reason}", .. ListProof(issue, result), ""]);
         var names = failed.Where(row => row.Result.Verdict == Verdict.Invalid)
             .Select(row => Name(row.Issue, row.Result));
-        End((names.Any() ? $"FAIL: {string.Join(", ", names)}; " : "") + string.Join(", ", counts));
-        return rows.Where(row => row.Issue.CanBeReproduced)
-            .Where(row => stop.IsCancellationRequested || !row.Result.IsUntested(row.Issue))
-            .Max(row => (Verdict?)row.Result.Verdict) ?? Verdict.Unknown;
+        var left = issues.Count - rows.Count;
+        if (FindStored is not null)
+            PrintWrapped($"Next: {Advise(rows, left)}");
+        End((names.Any() ? $"FAIL: {string.Join(", ", names)}; " : "")
+            + string.Join(", ", left == 0 ? counts : counts.Append($"{left} not tried")));
+        return rows.Where(row => row.Issue.CanBeReproduced && !row.Result.IsUntested(row.Issue))
+            .Select(row => (Verdict?)row.Result.Verdict).Append(left == 0 ? null : Verdict.Unknown)
+            .Max() ?? Verdict.Unknown;
     }
 
     public static IEnumerable<string> Indent(ReproResult result) => result.Details.Select(line => $"  {line}");
@@ -129,6 +131,36 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         Verdict.Invalid => "fail",
         _ => "unknown",
     };
+
+    /// <summary>Returns the results in the given order, without the bugs for which the command had no time.</summary>
+    private async Task<List<(KnownIssue Issue, ReproResult Result)>> CollectAsync(IReadOnlyList<KnownIssue> issues)
+    {
+        var (files, results) = (new ReproFiles(Known), issues.Select(issue => FindStored?.Invoke(issue)).ToArray());
+
+        // What had no verdict last time must not use up every budget.
+        var open = issues.Index().Where(one => results[one.Index] is null or { Verdict: Verdict.Unknown })
+            .OrderBy(one => results[one.Index] is not null).ToList();
+        var time = open.Aggregate(TimeSpan.Zero, (sum, one) => sum + files.Estimate(one.Item));
+        var stored = open.Count == issues.Count ? "" : $" This build has {issues.Count - open.Count} stored results.";
+        PrintWrapped($"Trying {open.Count} reproductions, for {Round(time)}. Ctrl-C shows the results so far.{stored}");
+        foreach (var (number, (at, issue)) in open.Index())
+        {
+            var result = await TryAmongOthersAsync(issue, $"[{number + 1}/{open.Count}] ");
+            if (result.Verdict != Verdict.Unknown || !stop.IsCancellationRequested)
+                results[at] = result;
+        }
+
+        return [.. issues.Zip(results).Where(row => row.Second is not null).Select(row => (row.First, row.Second!))];
+    }
+
+    private string Advise(List<(KnownIssue Issue, ReproResult Result)> rows, int left)
+    {
+        var gone = rows.Where(row => IsOpenBug(row.Issue) && row.Result.Verdict == Verdict.Valid).ToList();
+        return left > 0 ? "run the same command again, which goes on from the stored results."
+            : gone is not [] ? "runs neither avoid nor accept the bugs that are gone. To keep them so, run "
+                + $"{Executable.Name} known-issue --fixed {string.Join(',', gone.Select(row => row.Issue.Id))}"
+            : $"{Executable.Name} explain ID describes a bug, and {Executable.Name} repro ID tries it again.";
+    }
 
     private string Name(KnownIssue issue, ReproResult result) =>
         result.ShowsBug && Known.Dropped.Contains(issue.Id) ? $"{issue.Id} is back" : issue.Id;

@@ -120,7 +120,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
     private async Task<ReproResult> RepeatScenarioAsync(KnownIssue issue, CancellationToken stop)
     {
         if (await FindUnsupportedAsync(CreatePlan(0), stop) is { } lack)
-            return new(Verdict.Unknown, $"{lack.Name} was not tested: {lack.Why}");
+            return new(Verdict.Unknown, $"{lack.Name} was not tested: {lack.Why}") { IsUnsupported = true };
 
         // The entry recognizes the bug and counts its triggers. A replay of the run must not accept it.
         var tally = new ScenarioTally(issue, Repeat) { CountsSigns = IsInProof && Template.IsBase };

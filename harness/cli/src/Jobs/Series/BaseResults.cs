@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -43,26 +41,24 @@ internal sealed class BaseResults(string key)
     ];
 
     /// <summary>
-    /// Caches a run's result. Skips duplicates, and unknown verdicts, since machine load can cause those.
+    /// Caches a run's result. Skips duplicates, and unknown verdicts, since machine load can cause those. Another
+    /// candidate may confirm a bug that this one has not, so a run that resembles one is skipped too.
     /// </summary>
     public void Keep(RolloutRequest request, RunSample result)
     {
         var path = PathOf(request);
         var isKept = result.Folder is not null
             && CacheFile.Read<RunSample>(path).Exists(earlier => earlier.Folder == result.Folder);
-        if (result.Verdict != Verdict.Unknown && !isKept)
+        if (result.Verdict != Verdict.Unknown && !isKept && !result.ResemblesBug)
             CacheFile.Append(path, result);
     }
 
     private static IEnumerable<RunSample> Read(string path) =>
         CacheFile.Read<RunSample>(path).Select(result => result with { IsStored = true });
 
-    private static string Hash(object conditions) =>
-        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(conditions)));
-
     private string PathOf(RolloutRequest request)
     {
-        var conditions = Hash(new
+        var conditions = CacheFile.Hash(new
         {
             Plan = PlanFile.Bytes(request.Plan),
             request.Client,
@@ -75,7 +71,7 @@ internal sealed class BaseResults(string key)
     private string FolderOf(RolloutRequest request)
     {
         var settings = request.Plan.Settings;
-        var conditions = Hash(new
+        var conditions = CacheFile.Hash(new
         {
             Subjects.SuiteVersion,
             request.Subject.Driver,
@@ -87,11 +83,8 @@ internal sealed class BaseResults(string key)
             Formats = Inventory.Current.Additions.Select(line => $"{line}"),
             request.KnownIssues.Accepts,
             request.KnownIssues.Issues,
-            Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
-                .Where(name => name.StartsWith(Variables.Prefix, StringComparison.Ordinal))
-                .Order(StringComparer.Ordinal)
-                .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}"),
+            Variables = CacheFile.InheritedVariables,
         });
-        return Path.Combine(BuildKey.NameFolder(request.Store, key), conditions);
+        return Path.Combine(CacheFile.NameFolder(request.Store, key), conditions);
     }
 }

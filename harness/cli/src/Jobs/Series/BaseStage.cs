@@ -16,8 +16,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Reruns plans with violations on the base and candidate builds. This includes known issues, which the base may have
-/// fixed, but a pull request compares only those that <see cref="AcceptedBugs"/> chooses.
+/// Reruns plans with violations on the base and candidate builds. This includes known issues, which may have got worse,
+/// but a pull request leaves those to <see cref="ReturnedBugsStage"/>.
 /// </summary>
 internal sealed class BaseStage(CampaignOrder order, BaseBuild against, ImmutableArray<Fault> faults) : ICampaignStage
 {
@@ -55,9 +55,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         }
 
         await BaseSurvey.RunAsync(against, faults, context);
-        var passing = shown.RemoveAll(one => !order.Kind.IsAboutChange || NeedsBase(one.Attempt, result));
-        var bugs = await ChooseBugsAsync(context.Stop.IsCancellationRequested ? [] : passing, context);
-        shown = shown.RemoveAll(one => passing.Contains(one) && !bugs.Contains(one.Id));
+        shown = shown.RemoveAll(one => order.Kind.IsAboutChange && !NeedsBase(one.Attempt, result));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         if (open.IsEmpty)
             return;
@@ -69,7 +67,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             Jobs = order.Jobs,
         };
         context.Details.WriteLine();
-        var plans = open.Select(one => Begin(group, one.Id, one.Attempt, [.. bugs[one.Id]])).ToList();
+        var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
         await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))
         {
             done = done.Add(plan.Id, comparison);
@@ -105,31 +103,11 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
     private static IEnumerable<string> ListCauses(CampaignOutcome attempt) =>
         (attempt.Judgement?.Causes ?? []).Select(cause => CauseIdentity.Of(cause).Key);
 
-    private async Task<ILookup<string, string>> ChooseBugsAsync(
-        ImmutableArray<(string Id, CampaignOutcome Attempt)> passing, StageContext context)
-    {
-        BaseResults? stored = null;
-        try
-        {
-            if (!passing.IsEmpty)
-                stored = new BaseResults(await BuildKey.FindAsync(against, engine: null, context.Signals.Abandon));
-        }
-        catch (Exception e) when (e is EngineException or ClusterException or IOException)
-        {
-            // The comparison meets the same problem.
-        }
-
-        var others = stored?.ReadOthers([.. passing.Select(one => CreateRequest(one.Attempt))]);
-        return AcceptedBugs.Choose(passing, run => stored?.ReadAll(CreateRequest(run)) ?? [], others ?? []);
-
-        RolloutRequest CreateRequest(CampaignOutcome run) => against.Repeat(order.CreateRequest(run.Run));
-    }
-
-    private PlanComparison Begin(ComparisonGroup group, string id, CampaignOutcome outcome, string[] bugs)
+    private PlanComparison Begin(ComparisonGroup group, string id, CampaignOutcome outcome)
     {
         var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
-        var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds, onlyBugs: bugs);
-        runs.IsTestedElsewhere = bugs.Length > 0 || id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
+        var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
+        runs.IsTestedElsewhere = id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
         return new PlanComparison(first, runs, [order.CreateRequest(outcome.Run)], outcome.Policy, id);
     }
 

@@ -34,11 +34,9 @@ internal sealed class ComparisonGroup(int shares)
     /// <param name="seconds">How long a run of the plan takes.</param>
     /// <param name="repeat">How many runs the user asked for.</param>
     /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
-    /// <param name="onlyBugs">See <see cref="PairedRuns.OnlyBugs"/>.</param>
-    public PairedRuns Begin(
-        RunSample first, double seconds = 1, int repeat = 1, SoughtCause? fix = null, string[]? onlyBugs = null)
+    public PairedRuns Begin(RunSample first, double seconds = 1, int repeat = 1, SoughtCause? fix = null)
     {
-        var runs = new PairedRuns(this, repeat, fix) { Seconds = seconds, OnlyBugs = onlyBugs ?? [] };
+        var runs = new PairedRuns(this, repeat, fix) { Seconds = seconds };
         _plans.Add(runs);
         runs.Add(first, isBase: false);
         return runs;

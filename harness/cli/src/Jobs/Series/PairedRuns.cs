@@ -69,12 +69,6 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>The duration of the first run.</summary>
     public double Seconds { get; init; }
 
-    /// <summary>
-    /// For a run that passes by itself, the accepted bugs to compare; empty to compare all. They stay accepted if the
-    /// base makes no run.
-    /// </summary>
-    public IReadOnlyCollection<string> OnlyBugs { get; init; } = [];
-
     /// <summary>An external program used with both builds, which the tested change may have modified.</summary>
     public string? SharedProgram { get; set; }
 
@@ -140,9 +134,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             once.Answer = once.Answer with { Status = CauseStatus.Undecided };
 
         // Extra runs would keep turning up rare known issues.
-        var asked = run.Symptoms.Where(one => !one.IsAccepted
-            || (_candidate.Count < repeat && !one.IsConsequence
-                && (OnlyBugs.Count == 0 || OnlyBugs.Contains(one.Known, StringComparer.Ordinal))));
+        var asked = run.Symptoms.Where(one => !one.IsAccepted || (_candidate.Count < repeat && !one.IsConsequence));
         foreach (var symptom in asked.Where(one => fix?.Matches(one) != true))
         {
             var cause = SoughtCause.Of(symptom);
@@ -220,8 +212,6 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         { Status: CauseStatus.Fixed } when !IsTested =>
             (Verdict.Valid, "fixed, but every run left a check unknown, so CI will exit with 2"),
         { Status: CauseStatus.Fixed } => (Verdict.Valid, "fixed"),
-        _ when OnlyBugs.Count > 0 && _base is [] =>
-            (Verdict.Valid, "its accepted bugs were not looked for in the base"),
         _ => (Verdict.Valid, "the candidate is no worse than the base"),
     };
 
@@ -251,8 +241,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             return answer with { Status = CauseStatus.SharedElsewhere, Base = rate };
         }
 
-        var isUnasked = OnlyBugs.Count > 0 && _base.Count == 0 && Interruption is not null;
-        return (question.Seen.IsAccepted && (isRare || isUnasked))
+        return (question.Seen.IsAccepted && isRare)
             || (IsListed(question) && (IsOutOfReach(question) || IsStrayEffect(question, [.. otherRuns, .. _base])))
             ? answer with { Status = CauseStatus.Accepted }
             : answer;

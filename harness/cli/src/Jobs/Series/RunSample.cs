@@ -28,6 +28,8 @@ internal sealed record RunSample(
     /// <summary>Whether this sample came from the base build's result cache.</summary>
     internal bool IsStored { get; init; }
 
+    internal bool ResemblesBug { get; init; }
+
     public static RunSample Read(RunFolder folder, OutcomePolicy policy)
     {
         using var file = File.OpenRead(folder.Verdict);
@@ -50,6 +52,7 @@ internal sealed record RunSample(
         {
             LastingDoubt = ifShared.LastingDoubt?.Message,
             ChecksOff = [.. BaseSight.ListOff(verdict).Select(item => item.Name)],
+            ResemblesBug = !verdict.Resembled.IsEmpty,
         };
 
         Symptom Measure(FindingCount count)

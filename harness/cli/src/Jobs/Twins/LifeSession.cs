@@ -68,6 +68,7 @@ internal static class LifeSession
             GuardTime = request.GuardTime,
             Log = log,
             Approvals = approvals,
+            MayExcuse = session.MayExcuseAsync,
             Progress = session.Print,
             TierEnded = () => session.BasicLives.TrySetResult(),
             Sighted = session.Sight,

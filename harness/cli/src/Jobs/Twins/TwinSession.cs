@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -10,6 +11,7 @@ using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
@@ -18,6 +20,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue queue, TextWriter output)
 {
     private readonly ProvenFailures _proven = new(request, folder, output);
+    private readonly ConcurrentDictionary<string, string> _excuses = new(StringComparer.Ordinal);
 
     public TwinRequest Request => request;
 
@@ -57,6 +60,7 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         TableReader.AddExtendedSections(request.Tables);
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
         report = await ShortageWatch.GuardAsync(end => CompareAsync(CreateJudge(redis), end), stop);
+        report = report with { Notes = [.. report.Notes, .. _excuses.Values.Order(StringComparer.Ordinal)] };
         if (redis.Problem is { } problem && request.Base is not null)
             report = report with { Notes = report.Notes.Add(problem) };
         report = (request.Approved?.ApplyTo(Examples.AddTo(report)) ?? report).WriteReproductions(folder);
@@ -74,6 +78,19 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
     /// <summary>Prints a harm that has been seen once.</summary>
     public void Sight(string what) => output.WriteLine(ErrorLine.Of($"SEEN, not yet confirmed: {what}"));
+
+    /// <inheritdoc cref="ExcuseTest"/>
+    public async Task<bool> MayExcuseAsync(KnownIssue issue, bool isGrave, CancellationToken stop)
+    {
+        if (request.Catalogue.Trials is not { } trials)
+            return true;
+        var known = await trials.ConfirmAsync(issue, queue, stop);
+        if (!known.MayExcuse(issue, isGrave))
+            _excuses[issue.Id] = $"A finding resembles {issue.Id}, which is unconfirmed on this build: try repro.";
+        else if (!known.Confirms(issue))
+            _excuses.TryAdd(issue.Id, $"{issue.Id} excused a finding, but is unconfirmed: it has no reproduction.");
+        return known.MayExcuse(issue, isGrave);
+    }
 
     public void Prove(TwinDifference failure)
     {
@@ -148,6 +165,9 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
         var all = (ofRequests ?? tables.DescribeSightings(Leave("requests")))
             .Merge(ofAdmin ?? Leave("admin calls")).Merge(ofLives ?? Leave("lives"));
+        await work.Start(async () => all = await judge.AddUnearnedAsync(all, MayExcuseAsync, work.End));
+        if (!await work.TryWaitAsync() && all.Doubts.IsEmpty)
+            all = all.Merge(Leave("trials of listed bugs"));
         var proven = ofRequests is null || ofAdmin is null ? ReportSoFar.Differences.Where(one => !one.IsOfLife) : [];
         var causes = all.Differences.Select(one => one.Cause);
         return all with

@@ -90,6 +90,7 @@ internal sealed class DraftedList
         new CauseOccurrence(cause, run.Timeline)
         {
             AllParts = [.. verdict.Causes.SelectMany(other => other.Parts)],
+            Plan = run.Folder.Plan,
             Requests = Path.GetFullPath(CauseRequests.Locate(run.Folder.Root, cause)) is var file && File.Exists(file)
                 ? file
                 : null,

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
@@ -30,27 +31,41 @@ internal static class Drafts
     }
 
     /// <summary>
-    /// Appends the entries that the file lacks and returns their ids. Their request files are copied beside it.
+    /// Appends the entries that the file lacks and returns their ids. Their reproductions are copied beside it.
     /// </summary>
+    /// <param name="export">Converts the plan at a path to the text of a scenario file.</param>
     /// <exception cref="BadInputException">The file is inaccessible and was left unchanged.</exception>
-    public static IReadOnlyList<string> AddTo(string path, IReadOnlyList<JsonObject> entries)
+    public static IReadOnlyList<string> AddTo(
+        string path, IReadOnlyList<JsonObject> entries, Func<string, string> export)
     {
         if (path == KnownIssueFile.Shipped)
             throw new BadInputException($"the list '{path}' is built in: give --add-to a file, and use both lists.");
         try
         {
-            var requests = new List<string>();
-            foreach (var run in entries.Select(entry => entry["reproduction"]?["run"]).OfType<JsonNode>())
+            var files = new List<(string Id, string Source, string Name)>();
+            foreach (var entry in entries)
             {
-                requests.Add($"{run}");
-                run.ReplaceWith($"{CauseRequests.Folder}/{Path.GetFileName($"{run}")}");
+                if (entry["reproduction"]?["run"] is not { } run)
+                    continue;
+                var name = !RequestFile.IsPath($"{run}")
+                    ? $"plans/{entry["id"]}.json"
+                    : $"{CauseRequests.Folder}/{Path.GetFileName($"{run}")}";
+                files.Add(($"{entry["id"]}", $"{run}", name));
+                run.ReplaceWith(name);
             }
 
             var (text, added) = KnownIssueAppender.Append(path, entries);
             if (added.Count == 0)
                 return added;
             Replace(new FileInfo(path), text);
-            requests.ForEach(file => CauseRequests.Copy(file, Path.GetDirectoryName(Path.GetFullPath(path))!));
+            var root = Path.GetDirectoryName(Path.GetFullPath(path))!;
+            foreach (var (_, source, name) in files.Where(file => added.Contains(file.Id, StringComparer.Ordinal)))
+            {
+                var copy = new FileInfo(Path.Combine(root, name));
+                copy.Directory!.Create();
+                File.WriteAllText(copy.FullName, RequestFile.IsPath(name) ? File.ReadAllText(source) : export(source));
+            }
+
             return added;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)

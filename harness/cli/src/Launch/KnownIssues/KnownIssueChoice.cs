@@ -45,6 +45,18 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Listed, bool 
     /// </summary>
     public ImmutableArray<string>? Later { get; init; }
 
+    /// <summary>
+    /// Confirms the bugs that are about to excuse something; null without a node. A base's runs ask the candidate's, so
+    /// that both builds are checked with the same entries.
+    /// </summary>
+    public IBugTrials? Trials { get; init; }
+
+    /// <summary>What the build had shown when the runs were planned.</summary>
+    public Confirmations Confirmations { get; init; } = Confirmations.None;
+
+    /// <summary>The open issues that plans may avoid.</summary>
+    public ImmutableArray<KnownIssue> Confirmed => Issues.RemoveAll(issue => !Confirmations.Confirms(issue));
+
     /// <summary>The issues without the entries that only declare an error harmless.</summary>
     public ImmutableArray<KnownIssue> Bugs => Issues.RemoveAll(LawfulEntry.Is);
 
@@ -60,10 +72,12 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Listed, bool 
 
     /// <summary>
     /// Returns the known-bug workarounds for a run. A bug's scenario omits the workarounds listed in the bug's
-    /// <c>despite</c> field, even once the bug is fixed.
+    /// <c>despite</c> field, even if the bug is fixed or unconfirmed.
     /// </summary>
-    public ImmutableArray<Avoidance> FindAvoidances(RunSubject node, string? scenario) =>
-        KnownCauses.Avoidances([.. Issues, .. Fixed.Select(issue => issue with { Avoid = null })], node, scenario);
+    public ImmutableArray<Avoidance> FindAvoidances(RunSubject node, string? scenario) => KnownCauses.Avoidances(
+        [.. Confirmed.UnionBy(Listed.Select(one => one with { Avoid = null }), one => one.Id, StringComparer.Ordinal)],
+        node,
+        scenario);
 
     public StoredRun ApplyTo(StoredRun run) =>
         run with { KnownIssues = Issues, ListedIssues = Listed, AcceptsKnown = Accepts };

@@ -14,7 +14,31 @@ internal sealed class RunLists(RunFolder run)
 
     private string LaterFolder => Path.Combine(_folder, "later");
 
-    public void Write(KnownIssueChoice known) => Write(_folder, known.Sources, known);
+    /// <summary>Saves the lists, and the reproductions with which a replay confirms their bugs.</summary>
+    public void Write(KnownIssueChoice known)
+    {
+        Write(_folder, known.Sources, known);
+        var files =
+            from list in known.Sources.Index()
+            where list.Item != KnownIssueFile.Shipped
+            from name in known.Issues.Select(issue => issue.ReproducedBy).OfType<string>()
+            let folder = Path.GetDirectoryName(PathOf(_folder, list.Item, list.Index))!
+            let source = Path.Combine(Path.GetDirectoryName(list.Item) ?? "", name)
+            let copy = Path.GetFullPath(name, folder)
+            where File.Exists(source) && copy.StartsWith($"{folder}/", StringComparison.Ordinal)
+            select (source, copy);
+        foreach (var (source, copy) in files)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(source, copy, overwrite: true);
+        }
+    }
+
+    public void Write(Confirmations confirmations)
+    {
+        Directory.CreateDirectory(_folder);
+        AtomicFile.Write(run.Confirmations, stream => stream.Write(confirmations.Serialize()));
+    }
 
     /// <summary>Saves the project lists that a recheck added, replacing those of earlier rechecks.</summary>
     public void WriteLater(KnownIssueChoice known)

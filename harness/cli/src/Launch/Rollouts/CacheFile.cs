@@ -1,4 +1,6 @@
+using System.Security.Cryptography;
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
@@ -11,6 +13,18 @@ internal static class CacheFile
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     };
+
+    /// <summary>The variables that nodes inherit from the suite, on which cached results depend.</summary>
+    public static IEnumerable<string> InheritedVariables => Environment.GetEnvironmentVariables().Keys.Cast<string>()
+        .Where(name => name.StartsWith(Variables.Prefix, StringComparison.Ordinal))
+        .Order(StringComparer.Ordinal)
+        .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}");
+
+    public static string NameFolder(string store, string build) =>
+        Path.Combine(store, "base-results", build.Split(':')[^1]);
+
+    public static string Hash(object conditions) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(conditions)));
 
     public static List<T> Read<T>(string path)
         where T : class

@@ -54,6 +54,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         {
             PlanFile.Write(request.Plan, folder.Plan);
             new RunLists(folder).Write(request.KnownIssues);
+            await ending.SaveConfirmationsAsync(signals.Abandon);
             RunFormats.Write(folder);
             if (purpose.IsShown)
                 store.MarkLatest(folder);

@@ -35,10 +35,18 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     /// <summary>The external programs that the user allowed this run to execute. A replay needs them too.</summary>
     public ImmutableArray<string> Programs { get; init; } = [];
 
+    /// <summary>Stores with the run what its build has shown so far. Without a node, the stored results stay.</summary>
+    public async Task SaveConfirmationsAsync(CancellationToken cancellationToken)
+    {
+        if (known.Trials is { } trials)
+            new RunLists(folder).Write(await trials.ReadAsync(cancellationToken));
+    }
+
     /// <summary>Checks and archives the run.</summary>
     public async Task<RunVerdict> JudgeAsync(CancellationToken cancellationToken)
     {
         var clock = new RunClock(TimeProvider.System);
+        await SaveConfirmationsAsync(cancellationToken);
         var stored = known.ApplyTo(Load());
         var subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried, Programs = Programs };
         stored = stored with { Subject = subject };
@@ -46,9 +54,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             return ReadKeptVerdict(stored.Tested);
         var previous = PreviousResult.Read(folder);
         output.WriteLine("judging");
-        await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
-        using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
-        var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
+        (stored, var verdict) = await JudgeWithTrialsAsync(stored, cancellationToken);
         new RunLists(folder).WriteLater(known);
         output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
         if (IsVerbose)
@@ -85,6 +91,37 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     {
         foreach (var line in _lastLines)
             output.WriteLine(line);
+    }
+
+    /// <summary>Checks the run, and again whenever a bug that it resembles has been confirmed.</summary>
+    private async Task<(StoredRun, RunVerdict)> JudgeWithTrialsAsync(StoredRun run, CancellationToken stop)
+    {
+        var (tried, verdict) = (new HashSet<string>(StringComparer.Ordinal), await JudgeOnceAsync(run, stop));
+        if (known.Trials is not { } trials)
+            return (run, verdict);
+        while (known.Issues.Where(issue => verdict.Resembled.Contains(issue.Id) && tried.Add(issue.Id)
+            && run.Confirmations[issue] != Standing.NoReproduction).ToList() is [_, ..] resembled)
+        {
+            // A resumed campaign must not adopt this verdict.
+            File.Delete(folder.Verdict);
+            foreach (var issue in resembled)
+                await trials.ConfirmAsync(issue, queue: null, stop);
+            await SaveConfirmationsAsync(stop);
+            run = run with { Confirmations = Confirmations.Read(folder.Confirmations) };
+            verdict = await JudgeOnceAsync(run, stop);
+        }
+
+        foreach (var issue in known.Issues.Where(issue => issue.IsReproducedBy(run.Plan.Scenario?.Name)
+            && verdict.Causes.Any(cause => IssueReference.Names(cause.Known, issue))))
+            await trials.AddSightingAsync(issue, run.Subject, stop);
+        return (run, verdict);
+    }
+
+    private async Task<RunVerdict> JudgeOnceAsync(StoredRun run, CancellationToken stop)
+    {
+        await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
+        using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
+        return await Task.Run(() => RunJudge.Judge(run, workload, stop), CancellationToken.None);
     }
 
     /// <summary>

@@ -108,6 +108,7 @@ internal static class CampaignMerge
         Unsupported = [.. parts.SelectMany(part => part.Unsupported).Distinct()],
         Impossible = [.. parts.SelectMany(part => part.Impossible).Distinct(StringComparer.Ordinal)],
         RequiredPromises = [.. parts.SelectMany(part => part.RequiredPromises).Distinct(StringComparer.Ordinal)],
+        Unconfirmed = parts[0].Unconfirmed.RemoveAll(id => !parts.TrueForAll(part => part.Unconfirmed.Contains(id))),
         Waivers = new Waivers([.. parts.SelectMany(part => part.Waivers.Names)]),
     };
 }

@@ -41,7 +41,8 @@ internal static class ShardFile
             campaign.Unsupported,
             [.. campaign.Runs.Select(run => Store(run, null)), .. campaign.Skipped.Select(run => Store(run.Run, run.Reason))],
             campaign.NeedsEveryRun,
-            campaign.RequiredPromises);
+            campaign.RequiredPromises,
+            campaign.Unconfirmed);
         AtomicFile.Write(PathIn(folder), stream => JsonSerializer.Serialize(stream, content, Options));
     }
 
@@ -73,6 +74,7 @@ internal static class ShardFile
             AcceptsKnown = content.AcceptsKnown,
             NeedsEveryRun = content.NeedsEveryRun,
             RequiredPromises = content.RequiredPromises ?? [],
+            Unconfirmed = content.Unconfirmed ?? [],
         };
         var outcomes =
             from entry in RunLocator.Entries(folder)
@@ -101,9 +103,10 @@ internal static class ShardFile
         ImmutableArray<Untested> Unsupported,
         ImmutableArray<Run> Runs,
         bool NeedsEveryRun = false,
-        ImmutableArray<string>? RequiredPromises = null);
+        ImmutableArray<string>? RequiredPromises = null,
+        ImmutableArray<string>? Unconfirmed = null);
 
-    private sealed record Issue(string Id, string Link, string? Scenario, int Tries = 1)
+    private sealed record Issue(string Id, string Link, string? Scenario)
     {
         public string? Summary { get; init; }
 
@@ -115,7 +118,7 @@ internal static class ShardFile
 
         public string? Root { get; init; }
 
-        public static Issue Store(KnownIssue issue) => new(issue.Id, issue.Link, issue.Scenario, issue.Tries)
+        public static Issue Store(KnownIssue issue) => new(issue.Id, issue.Link, issue.Scenario)
         {
             Summary = issue.Summary,
             Breaks = IssuePromises.List(issue),
@@ -135,7 +138,6 @@ internal static class ShardFile
             return new(Id, Link)
             {
                 Scenario = Scenario,
-                Tries = Tries,
                 Summary = source.Summary,
                 Breaks = source.Breaks ?? [],
                 Harms = source.Harm ?? [],

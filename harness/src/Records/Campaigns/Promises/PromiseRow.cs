@@ -22,7 +22,7 @@ internal sealed record PromiseRow(
     /// <summary>Caches the rows of each result, since every report reads them.</summary>
     private static readonly ConditionalWeakTable<CampaignResult, List<PromiseRow>> Tables = [];
 
-    /// <summary>The ids of the known issues that violate the guarantee, whether or not they occurred.</summary>
+    /// <summary>The ids of the confirmed issues that violate the guarantee, whether or not they occurred.</summary>
     public ImmutableArray<string> Issues { get; init; } = [];
 
     /// <summary>
@@ -67,7 +67,7 @@ internal sealed record PromiseRow(
         var row = promise == CostPromises.Overhead ? CostPromises.CreateOverheadRow(result.Find<CostResult>()?.Cost)
             : promise == AnswerPromise.Unchanged ? AnswerPromise.CreateRow(result.Find<AnswersResult>()?.Twins)
             : WeighEvidence(promise, runs, result);
-        return row.AddBreaks(runs, result.Campaign.KnownIssues);
+        return row.AddBreaks(runs, result.Campaign.Confirmed);
     }
 
     private static PromiseRow WeighEvidence(Promise promise, List<CampaignOutcome> runs, CampaignResult result)

@@ -125,7 +125,6 @@ internal static class CampaignConclusion
         var gaps = result.Gaps.RemoveAll(gap => !isAboutRelease && (gap.IsWaived || result.Verdict == Verdict.Invalid));
         (string Title, List<string> Names)[] lists =
         [
-            ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => issue.Id)]),
             ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
             ("Not tested", [.. gaps.OrderBy(gap => gap.IsWaived).Select(GapText.Name), .. result.Campaign.Impossible]),
         ];

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Harness.Records.Reports;
+
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 internal static class SummarySections
@@ -36,8 +38,8 @@ internal static class SummarySections
         ("Code coverage", [.. result.CodeCoverage]),
         ("Waivers", [.. result.Campaign.Waivers.Names]),
         ("Repeated", [.. OutcomeText.Repeats(result)]),
-        ("Known issues that did not reproduce and may be fixed",
-            [.. result.Mended.Select(issue => issue.Summary is null ? $"{issue}" : $"{issue.Id}: {issue.Summary}")]),
+        ("Listed bugs that are unconfirmed on this build (repro tries them)",
+            [.. TextLayout.Fit(string.Join(", ", result.Campaign.Unconfirmed)).Where(line => line is not "")]),
     ];
 
     public static IEnumerable<(string Title, List<string> Lines)> ListUnattempted(CampaignResult result) =>

@@ -227,23 +227,22 @@ internal sealed class CampaignMergeTests : IDisposable
         Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
-    [TestCase(6, 1)]
-    [TestCase(7, 0)]
-    public void The_triggers_of_a_known_issue_add_up_over_shards(int tries, int mayBeFixed)
+    [Test]
+    public void A_bug_that_one_shard_has_confirmed_is_confirmed()
     {
-        var judgement = CampaignSample.Judgement(Verdict.Valid) with { Issues = [new("U-08") { Triggers = 3 }] };
         foreach (var shard in (Shard[])[new(1, 2), new(2, 2)])
         {
             var run = CampaignSample.Run("race", seed: (ulong)shard.Number);
             var campaign = new Campaign("nightly", IsComplete: false, [run])
             {
-                KnownIssues = [new("U-08", "link") { Scenario = "race", Tries = tries }],
+                KnownIssues = [new("U-1", "link"), new("U-2", "link"), new("U-3", "link")],
+                Unconfirmed = [$"U-{shard.Number}", "U-3"],
             };
-            var folder = Store($"{shard}", Valid("race") with { Run = run, Judgement = judgement });
+            var folder = Store($"{shard}", Valid("race") with { Run = run });
             ShardFile.Write(folder, campaign, shard, ImmutableDictionary<string, string>.Empty);
         }
 
-        Assert.That(Merge().Mended, Has.Length.EqualTo(mayBeFixed));
+        Assert.That(Merge().Campaign.Unconfirmed, Is.EqualTo(["U-3"]));
     }
 
     private static IEnumerable<string> Signatures(ImmutableArray<CauseRecord> causes) => causes.SelectMany(cause => cause.Signatures);

@@ -16,11 +16,12 @@ internal static class BugSections
             .ToList();
         var others = listed.Where(issue => !shown.Exists(item => item.Label == issue.Id))
             .Select(issue => DescribeKnown(new(issue.Id, issue.Link), new ReportItem("", "No summary.")))
-            .ToList();
+            .ToLookup(item => result.Campaign.Unconfirmed.Contains(item.Label));
         return
         [
             Fold("known", "seen in this campaign", shown),
-            Fold("listed", "listed, but not seen", others),
+            Fold("listed", "listed, but not seen", [.. others[false]]),
+            Fold("unconfirmed", "listed, but unconfirmed on this build", [.. others[true]]),
         ];
 
         ReportItem DescribeKnown(IssueReference issue, ReportItem item) => item with

@@ -55,7 +55,7 @@ internal sealed record CampaignQuestion(string Text, string IfValid, string IfIn
                 Tone.Warning);
         }
 
-        if (!campaign.KnownIssues.IsEmpty || result.Outcomes.Any(run => run.HasViolations))
+        if (!campaign.Confirmed.IsEmpty || result.Outcomes.Any(run => run.HasViolations))
         {
             if (result.Baseline is not null)
                 return new("No worse than the last release", "The known bugs are still open.", Tone.Good);

@@ -19,7 +19,7 @@ internal static class HarmSection
 
     public static ReportSection Describe(CampaignResult result)
     {
-        var listed = result.Campaign.KnownIssues;
+        var (listed, unconfirmed) = (result.Campaign.Confirmed, result.Campaign.Unconfirmed.Length);
         var unlisted =
             from found in CampaignCause.Of(result)
             where !CauseIdentity.IsCovered(found.Cause)
@@ -43,9 +43,9 @@ internal static class HarmSection
             select item with { Label = $"{item.Label}: {HarmOrder.Describe(risk.Harm)}" };
         return new("harm", "Can data be lost or exposed?", [.. items])
         {
-            Lead = (harms.Exists(harm => harm <= Harm.ExposesData) ? "Yes." : "No such bug is listed or was found.")
+            Lead = (harms.Exists(harm => harm <= Harm.ExposesData) ? "Yes." : "No such bug is confirmed or was found.")
                 + string.Concat(sentences)
-                + (sentences.Any() && !listed.IsEmpty ? " This counts every listed bug, shown or not." : ""),
+                + (unconfirmed == 0 ? "" : $" Not counted: {CampaignHeadline.Plural(unconfirmed, "unconfirmed bug")}."),
         };
     }
 }
