@@ -22,6 +22,18 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
 
     public readonly int Position => _length - _rest.Length;
 
+    /// <summary>Returns a reader at a field's last occurrence. An absent field is 0 and empty.</summary>
+    public readonly ProtoReader this[int field]
+    {
+        get
+        {
+            ProtoReader reader = this, found = default;
+            while (reader.Next())
+                found = reader.Field == field ? reader : found;
+            return found;
+        }
+    }
+
     public bool Next()
     {
         if (_rest.IsEmpty)

@@ -53,60 +53,18 @@ public sealed record SnapFile(SnapshotMetadata Metadata, SnapToken Token)
     {
         try
         {
-            ulong crc = 0;
-            ReadOnlySpan<byte> data = default;
-            var reader = new ProtoReader(bytes);
-            while (reader.Next())
-            {
-                switch (reader.Field)
-                {
-                    case 1: crc = reader.Number; break;
-                    case 2: data = reader.Content; break;
-                }
-            }
-
-            if (crc != Castagnoli.Compute(data))
+            var file = new ProtoReader(bytes);
+            if (file[1].Number != Castagnoli.Compute(file[2].Content))
                 throw new SnapshotException(SnapshotError.FileCrc, "snap file is damaged");
-            return DecodeSnapshot(data);
+            var snapshot = new ProtoReader(file[2].Content);
+            var metadata = new ProtoReader(snapshot[2].Content);
+            var members = RaftProto.ReadConfState(metadata[1].Content);
+            return new(new(metadata[2].Number, metadata[3].Number, members), SnapToken.Decode(snapshot[1].Content));
         }
         catch (InvalidDataException error)
         {
             throw new SnapshotException(SnapshotError.Malformed, error.Message);
         }
-    }
-
-    private static SnapFile DecodeSnapshot(ReadOnlySpan<byte> data)
-    {
-        ReadOnlySpan<byte> token = default, metadata = default;
-        var reader = new ProtoReader(data);
-        while (reader.Next())
-        {
-            switch (reader.Field)
-            {
-                case 1: token = reader.Content; break;
-                case 2: metadata = reader.Content; break;
-            }
-        }
-
-        return new SnapFile(DecodeMetadata(metadata), SnapToken.Decode(token));
-    }
-
-    private static SnapshotMetadata DecodeMetadata(ReadOnlySpan<byte> data)
-    {
-        ulong index = 0, term = 0;
-        var members = ConfState.Empty;
-        var reader = new ProtoReader(data);
-        while (reader.Next())
-        {
-            switch (reader.Field)
-            {
-                case 1: members = RaftProto.ReadConfState(reader.Content); break;
-                case 2: index = reader.Number; break;
-                case 3: term = reader.Number; break;
-            }
-        }
-
-        return new SnapshotMetadata(index, term, members);
     }
 
     private static SnapFile? TryRead(string path)

@@ -23,23 +23,11 @@ internal static class RaftProto
 
     public static Entry ReadEntry(ReadOnlySpan<byte> message)
     {
-        ulong type = 0, term = 0, index = 0;
-        ReadOnlyMemory<byte> data = default;
-        var reader = new ProtoReader(message);
-        while (reader.Next())
-        {
-            switch (reader.Field)
-            {
-                case 1: type = reader.Number; break;
-                case 2: term = reader.Number; break;
-                case 3: index = reader.Number; break;
-                case 4: data = reader.Content.ToArray(); break;
-            }
-        }
-
+        var fields = new ProtoReader(message);
+        var (type, index) = (fields[1].Number, fields[3].Number);
         if (index == 0 || type > (ulong)EntryType.ConfChangeV2)
             throw new InvalidDataException($"entry with index {index} and type {type}");
-        return new Entry(term, index, (EntryType)type, data);
+        return new Entry(fields[2].Number, index, (EntryType)type, fields[4].Content.ToArray());
     }
 
     public static void Write(IBufferWriter<byte> output, HardState state)
@@ -52,19 +40,8 @@ internal static class RaftProto
 
     public static HardState ReadHardState(ReadOnlySpan<byte> message)
     {
-        ulong term = 0, vote = 0, commit = 0;
-        var reader = new ProtoReader(message);
-        while (reader.Next())
-        {
-            switch (reader.Field)
-            {
-                case 1: term = reader.Number; break;
-                case 2: vote = reader.Number; break;
-                case 3: commit = reader.Number; break;
-            }
-        }
-
-        return new HardState(term, vote, commit);
+        var fields = new ProtoReader(message);
+        return new HardState(fields[1].Number, fields[2].Number, fields[3].Number);
     }
 
     public static void Write(IBufferWriter<byte> output, SnapshotMarker marker)
@@ -78,20 +55,8 @@ internal static class RaftProto
 
     public static SnapshotMarker ReadMarker(ReadOnlySpan<byte> message)
     {
-        ulong index = 0, term = 0;
-        var members = ConfState.Empty;
-        var reader = new ProtoReader(message);
-        while (reader.Next())
-        {
-            switch (reader.Field)
-            {
-                case 1: index = reader.Number; break;
-                case 2: term = reader.Number; break;
-                case 3: members = ReadConfState(reader.Content); break;
-            }
-        }
-
-        return new SnapshotMarker(index, term, members);
+        var fields = new ProtoReader(message);
+        return new SnapshotMarker(fields[1].Number, fields[2].Number, ReadConfState(fields[3].Content));
     }
 
     /// <param name="withAutoLeave">The .snap file has the field <c>auto_leave = false</c>, the log's marker has not.</param>
