@@ -48,8 +48,9 @@ internal sealed partial record DataFile(string Path, long Length)
         where file.Exists
         select new DataFile(System.IO.Path.GetRelativePath(folder, path), file.Length);
 
+    /// <summary>Matches etcd's name for the record of a snapshot, whatever its folder is called.</summary>
     [GeneratedRegex(
-        $"^[^/]+/({DataPaths.GroupPrefix}1/)?{DataPaths.Tokens}/"
+        $"^[^/]+/({DataPaths.GroupPrefix}1/)?[^/]+/"
             + $@"[0-9a-f]{{16}}-(?<index>[0-9a-f]{{16}})\{DataPaths.TokenExtension}\z",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 60_000)]
