@@ -148,6 +148,10 @@ sensitivity: build ## Measure how often each planted defect is found over SEEDS;
 	@$(JEPSEN) sensitivity --seeds "$(SEEDS)" $(call option,--shard,SHARD) $(call option,--only,ONLY) $(call option,--results,RESULTS) $(call option,--report,REPORT) \
 	  $(call option,--driver,DRIVER) $(call option,--store,STORE)
 
+.PHONY: drift
+drift: build ## Run 20 clean rollouts and ten planted defects on reference nodes whose formats have drifted
+	@.ci/drift nightly
+
 mutants: ## Mutation-test the checker into artifacts/mutants/report.html; AREA=Disks/Nonces, SAMPLE=600, SURVIVORS=1
 	@TESTS=$(call text,TESTS) .ci/mutants artifacts/mutants $(call option,--area,AREA) $(call option,--sample,SAMPLE) $(call option,--seed,SEED) $(call option,--patience,PATIENCE) \
 	  $(call switch,--survivors,SURVIVORS)

@@ -26,7 +26,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [trouble, upstream-like, topologies, install, defects, points, signals, thorough]
+        part: [trouble, upstream-like, topologies, install, defects, drift, points, signals, thorough]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-dotnet@v5
