@@ -122,6 +122,12 @@ internal static class EvidenceKinds
         Advice = Remedies.RunSmaller,
     };
 
+    public static readonly FindingKind NonceSuspect = new("nonce-suspect")
+    {
+        Meaning = "An envelope that does not decrypt has the nonce of another one, and differs from it more than a "
+            + "damaged copy would. It may have been encrypted again with new associated data.",
+    };
+
     public static readonly FindingKind UnknownPhase = new("unknown-phase")
     {
         Meaning = "Values belong to a phase that was never reached.",

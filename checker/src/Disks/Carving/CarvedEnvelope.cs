@@ -36,5 +36,8 @@ internal readonly record struct CarvedEnvelope(long Offset, KnownKey Key, Nonce 
     /// <summary>Whether it is the value of a pair in an intact container, so that it is not cut short.</summary>
     public bool IsWhole { get; init; }
 
+    /// <summary>Whether it is in the raw bytes of a container or of compressed data, which cut envelopes up.</summary>
+    public bool IsLoose { get; init; }
+
     public bool IsCompressed { get; init; }
 }

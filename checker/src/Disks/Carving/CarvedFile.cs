@@ -11,10 +11,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Carving;
 /// These are the audit's first two layers: <see cref="FileCarver"/> undoes containers and compression, and
 /// <see cref="EnvelopeFinder"/> finds and decrypts envelopes. Neither knows elastickv's rows, entries or file names.
 /// </remarks>
-internal sealed record CarvedFile(DiskImage Image, string Path, ImmutableArray<CarvedEnvelope> Envelopes)
+internal sealed record CarvedFile(DiskImage Image, DiskFile File, ImmutableArray<CarvedEnvelope> Envelopes)
 {
-    /// <inheritdoc cref="FileCarver.IsFragmented"/>
-    public bool IsFragmented { get; init; }
+    public string Path => File.Path;
 
     /// <summary>Why the file could not be read to its end, or null.</summary>
     public string? Failure { get; init; }
@@ -41,18 +40,18 @@ internal sealed record CarvedFile(DiskImage Image, string Path, ImmutableArray<C
     /// <summary>Carves one file anew.</summary>
     public static CarvedFile Read(DiskImage image, DiskFile file, EnvelopeFinder finder)
     {
-        var (carver, failure) = (new FileCarver(image, file, finder), default(string));
+        string? failure = null;
         finder.Found.Clear();
         try
         {
             if (finder.HasKeys)
-                carver.Carve(file);
+                new FileCarver(image, file, finder).Carve(file);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or InvalidDataException)
         {
             failure = error.Message;
         }
 
-        return new(image, file.Path, [.. finder.Found]) { IsFragmented = carver.IsFragmented, Failure = failure };
+        return new(image, file, [.. finder.Found]) { Failure = failure };
     }
 }

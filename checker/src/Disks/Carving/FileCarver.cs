@@ -23,9 +23,6 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
     private long _textOffset;
     private int _depth;
 
-    /// <summary>Whether it has a container, whose raw bytes may hold envelopes that are cut into pieces.</summary>
-    public bool IsFragmented { get; private set; }
-
     /// <param name="file">The whole file, a part of it, or data that was decompressed from it.</param>
     /// <param name="start">The offset of the part or of the compressed data.</param>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -35,28 +32,35 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
         if (file.Length < Envelope.Overhead || (file.Path.EndsWith("-wal", StringComparison.Ordinal)
             && image.Files.Any(other => other.Path == file.Path[..^4] && SqlitePages.IsDatabase(other))))
             return;
-        long? rest = 0;
+        Func<DiskFile, long, long>? container = SnapshotFile.Begins(file) ? null
+            : TableFile.IsTable(file) ? ReadTable
+            : LogFile.IsLog(file) || RowSources.IsPebbleLog(file) ? ReadLog
+            : SqlitePages.IsDatabase(file) ? ReadDatabase : null;
+        var (from, raw) = (0L, new List<int>());
+        var isLoose = container is not null || file.Name.Contains("-wal", StringComparison.Ordinal);
         try
         {
-            rest = TableFile.IsTable(file) && !SnapshotFile.Begins(file) ? ReadTable(file, start)
-                : LogFile.IsLog(file) || RowSources.IsPebbleLog(file) ? ReadLog(file, start)
-                : SqlitePages.IsDatabase(file) ? ReadDatabase(file, start)
-                : ReadEmbeddedTables(file, start);
+            from = (container ?? ReadEmbeddedTables)(file, start);
         }
         catch (InvalidDataException)
         {
-            IsFragmented = true;
+            // The readers of rows report a damaged container.
+            isLoose = true;
         }
 
-        if (rest is not { } from)
+        if (from >= file.Length)
             return;
+        var before = finder.Found.Count;
         using var stream = file.Open();
         foreach (var (begin, end) in DataExtents.Of(stream, file.Length, from))
         {
             // A tag may end with zeros, which a hole or a stored run leaves out.
             stream.Position = begin;
-            Search(file, stream, Math.Min(file.Length, end + Envelope.TagSize), start);
+            Search(file, stream, Math.Min(file.Length, end + Envelope.TagSize), start, raw);
         }
+
+        if (isLoose || finder.Found.Count > before + raw.Count)
+            raw.ForEach(at => finder.Found[at] = finder.Found[at] with { IsLoose = true });
     }
 
     void IRunVisitor.Text(ReadOnlySpan<byte> run, int offset)
@@ -79,8 +83,8 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
 
     private long Locate(long start, long offset) => _depth == 0 ? start + offset : start;
 
-    /// <returns>The offset from which the file must also be searched as it is, or null.</returns>
-    private long? ReadLog(DiskFile file, long start)
+    /// <returns>The offset from which the file must also be searched as it is.</returns>
+    private long ReadLog(DiskFile file, long start)
     {
         var (log, operations) = (new LogFile(file), new List<PebbleOperation>());
         foreach (var (offset, record) in log.Records())
@@ -93,20 +97,18 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
         }
 
         // A torn record or the rest of a recycled log follows.
-        IsFragmented = true;
         return log.Damage.Count > 0 ? 0 : log.End;
     }
 
     /// <inheritdoc cref="ReadLog"/>
-    private long? ReadTable(DiskFile file, long start)
+    private long ReadTable(DiskFile file, long start)
     {
-        IsFragmented = true;
         var isUnfinished = UnfinishedTable.Is(file);
         using var table = new TableFile(file);
         foreach (var one in table.Operations())
             finder.SearchPair(one.Key.Span, one.Value.Span, Locate(start, one.Offset), one.Sequence);
         if (table.Damage.Count == 0)
-            return null;
+            return file.Length;
         foreach (var block in isUnfinished ? UnfinishedTable.Blocks(file) : table.Blocks())
         {
             var pairs = new List<(byte[] Key, ReadOnlyMemory<byte> Value)>();
@@ -120,13 +122,12 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
     }
 
     /// <inheritdoc cref="ReadLog"/>
-    private long? ReadDatabase(DiskFile file, long start)
+    private long ReadDatabase(DiskFile file, long start)
     {
-        IsFragmented = true;
         var store = new SqliteStore(file, file == whole ? RowSources.SqliteWalOf(image, file) : null);
         foreach (var (row, _) in store.Rows())
             finder.SearchPair(row.Key.Span, row.Value.Span, Locate(start, row.Offset));
-        return store.Damage.Count > 0 ? 0 : null;
+        return store.Damage.Count > 0 ? 0 : file.Length;
     }
 
     /// <inheritdoc cref="ReadLog"/>
@@ -139,12 +140,12 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
             end = offset + table.Length;
         }
 
-        IsFragmented |= file.Name.Contains("-wal", StringComparison.Ordinal);
         return end;
     }
 
     /// <summary>Searches a stream up to an offset, in windows that grow if an envelope needs it.</summary>
-    private void Search(DiskFile file, Stream stream, long end, long start)
+    /// <param name="raw">Receives the indexes of the envelopes that are found without decoding.</param>
+    private void Search(DiskFile file, Stream stream, long end, long start, List<int> raw)
     {
         var (origin, from, size) = (stream.Position, 0, WindowSize);
         for (var isLast = false; !isLast;)
@@ -155,7 +156,9 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
             var window = buffer.AsSpan(0, wanted);
             window = window[..stream.ReadAtLeast(window, wanted, throwOnEndOfStream: false)];
             isLast = window.Length < size;
+            var before = finder.Found.Count;
             var done = finder.Search(window, from, isLast, Locate(start, origin), step: _depth == 0 ? 1 : 0);
+            raw.AddRange(Enumerable.Range(before, finder.Found.Count - before));
             if (done > from)
                 SearchInside(file, window[from..], done - from, origin + from, start);
             ArrayPool<byte>.Shared.Return(buffer);
@@ -191,10 +194,8 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
         using var plain = new SpilledFile();
         while (text.Next())
             plain.Add(text.Piece[text.Seen..]);
-        var before = finder.Found.Count;
         _depth++;
         Carve(plain.AsFile(), start);
         _depth--;
-        IsFragmented |= finder.Found.Count > before && finder.Found.Take(before).Any(one => one.Offset > start);
     }
 }

@@ -19,14 +19,15 @@ internal sealed class ValueSearch
     {
         _values =
         [
-            .. canaries.Where(one => one.Value.Length >= NeedleIndex.MinimumNeedle)
-                .Where(one => DistinctiveValue.Is(one.Value.Span))
-                .OrderBy(one => !one.Acked).DistinctBy(one => RowDigest.Of(one.Value.Span))
+            .. canaries.Where(CanFind).OrderBy(one => !one.Acked).DistinctBy(one => RowDigest.Of(one.Value.Span))
                 .Take(NeedleIndex.MaximumNeedles),
         ];
         if (_values.Length > Few)
             _index = new NeedleIndex(NeedleChooser.Choose([.. _values.Select(one => one.Value)]));
     }
+
+    public static bool CanFind(Canary canary) =>
+        canary.Value.Length >= NeedleIndex.MinimumNeedle && DistinctiveValue.Is(canary.Value.Span);
 
     /// <param name="matches">The caller's buffer, since threads share this search.</param>
     public ImmutableArray<SealedValue> Find(ReadOnlySpan<byte> plain, List<Match> matches)

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Disks.Canaries;
+using Elastickv.Jepsen.Checker.Disks.Carving;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Nonces;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -45,7 +47,8 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
 
     private ImmutableArray<Sidecar> Sidecars { get; init; } = [];
 
-    private ImmutableHashSet<SealedNonce> Nonces { get; init; } = [];
+    /// <summary>The envelopes of every disk so far.</summary>
+    public LifeNonces Nonces { get; private init; } = LifeNonces.None;
 
     public LifeAudit Reach(string phase) => Phases.Contains(phase) ? this : this with { Phases = Phases.Add(phase) };
 
@@ -63,8 +66,13 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         using var ring = new KeyRing();
         foreach (var sidecar in sidecars)
             ring.Add(sidecar, Unwrap);
-        var disk = new DecodedDisk(images[^1], ring);
-        return (this with { Sidecars = sidecars, Nonces = Nonces.Union(disk.Nonces) }, disk);
+        var finder = new EnvelopeFinder(ring, new ValueSearch(Written), keepsKeys: true);
+        var carved = images[^1].Files.Select(file => CarvedFile.Read(images[^1], file, finder)).ToList();
+        var disk = new DecodedDisk(images[^1], ring)
+        {
+            IsEncrypted = carved.Exists(file => file.Envelopes.Any(one => one.IsOpened)),
+        };
+        return (this with { Sidecars = sidecars, Nonces = Nonces.Add(carved) }, disk);
     }
 
     /// <summary>Returns the <see cref="LifeViolations"/> of a disk that was just added.</summary>
@@ -97,18 +105,18 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
             found.Add(LifeViolations.Undecryptable);
 
         // A row and a log entry that share a nonce violate both kinds.
-        var reused = Nonces.GroupBy(one => (one.Key, one.Nonce)).Where(uses => uses.Skip(1).Any());
-        foreach (var one in reused.SelectMany(uses => uses))
+        foreach (var (first, second) in Nonces.FindReuses())
         {
-            if (found.Add(one.Purpose == KeyPurpose.Raft ? LifeViolations.RaftNonce : LifeViolations.StorageNonce))
-            {
-                locate?.Invoke(
-                    $"two envelopes on {disk.Image.Node} have one nonce",
-                    $"{DecodedDisk.NameNode(one.Nonce.Node)}, epoch {one.Nonce.Epoch}, count {one.Nonce.Count}");
-            }
+            var before = found.Count;
+            found.UnionWith([NameReuse(first), NameReuse(second)]);
+            if (found.Count > before)
+                locate?.Invoke("two envelopes have one nonce", NonceUse.DescribeReuse(first, second));
         }
 
         return found;
+
+        static string NameReuse(NonceUse use) =>
+            use.Envelope.IsOfRow ? LifeViolations.StorageNonce : LifeViolations.RaftNonce;
     }
 
     /// <summary>
@@ -140,7 +148,7 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         var (own, known) = (alone.Add([copy]).Disk, Add([copy]).Disk);
         return own switch
         {
-            { Sidecar: null } when known.Nonces.Count > 0 => "it is encrypted, and has no sidecar that can be read",
+            { Sidecar: null } when known.IsEncrypted => "it is encrypted, and has no sidecar that can be read",
             { Sidecar: { } sidecar } when sidecar.Keys.Values.Any(key => alone.FindKek(key.Wrapped) < 0) =>
                 "the KEK does not open each of its keys",
             { HasUndecryptable: true } => "a row or log entry fails its integrity check",

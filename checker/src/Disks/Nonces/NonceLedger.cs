@@ -1,91 +1,105 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-using Elastickv.Jepsen.Checker.Formats.Envelopes;
-using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Disks.Carving;
 
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// Records every nonce on all disks to detect reuse. Keys are compared by their material, so different ids cannot hide
-/// a reuse. Uses are stored in pages of consecutive counters, which spill to a temporary file.
+/// Compares the uses of each nonce in carved files, for runs, lives and <c>audit</c>. Keys are compared by their
+/// material, so different ids cannot hide a reuse.
 /// </summary>
-/// <param name="most">How many nonces are kept.</param>
-/// <param name="memoryBytes">The size of the pages that are kept in memory.</param>
-internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memoryBytes = 4 << 20) : IDisposable
+/// <remarks>
+/// Disks are full of copies, and some are cut short, overwritten or have a flipped bit. Damage can only destroy a tag
+/// or a value. So a reuse is proven if each of two envelopes has a valid tag, or a value that the other lacks.
+/// </remarks>
+internal sealed class NonceLedger
 {
     /// <summary>The maximum number of nonces recorded. Exceeding it makes the verdict unknown.</summary>
     public const int MaximumNonces = 4_000_000;
 
-    private const int SlotsPerPage = 32;
-    private const int SlotSize = 32;
-    private const long PageSize = SlotsPerPage * SlotSize;
+    /// <summary>Damage may change envelopes where no checksum shows it, but not this many, and one in ten.</summary>
+    private const int ManyChanged = 3, ShareOfChanged = 10;
 
-    private readonly Dictionary<(UInt128 Key, Nonce Page), (int Number, uint Used)> _pages = [];
-    private readonly List<(DiskImage Image, string File)> _files = [];
-    private Stream _slots = new MemoryStream();
+    private readonly HashSet<NonceUse> _first = new(new SameNonce());
 
-    public int Count { get; private set; }
+    /// <param name="most">How many nonces are kept.</param>
+    public NonceLedger(IReadOnlyList<CarvedFile> files, int most = MaximumNonces)
+    {
+        // An envelope that opens is the best witness, so those come first.
+        foreach (var use in files.SelectMany(NonceUse.In).Where(use => use.Envelope.IsOpened))
+            Add(use, most);
+        foreach (var file in files)
+        {
+            var changed = new List<(NonceUse First, NonceUse Second)>();
+            foreach (var use in NonceUse.In(file).Where(use => !use.Envelope.IsOpened))
+            {
+                if (Add(use, most) is { } first && !use.Envelope.IsLoose)
+                    changed.Add((first, use));
+            }
+
+            var isSystematic = changed.Count >= Math.Max(ManyChanged, file.Envelopes.Length / ShareOfChanged);
+            Suspects.AddRange(changed.Where(pair => isSystematic || pair.Second.Envelope.IsWhole));
+        }
+    }
+
+    /// <summary>The number of distinct nonces that a tag or a value shows to be genuine.</summary>
+    public int Count => _first.Count;
 
     /// <summary>The number of nonces not recorded because the limit was reached.</summary>
     public long Dropped { get; private set; }
 
-    /// <summary>Records the use of a nonce under a key.</summary>
-    /// <returns>An earlier use of the same nonce under the same key for other content, or null.</returns>
-    /// <exception cref="IOException">The temporary file cannot be written.</exception>
-    public NonceUse? Add(UInt128 key, Nonce nonce, NonceUse use)
-    {
-        var id = (key, nonce with { Count = nonce.Count / SlotsPerPage });
-        var (page, used) = _pages.GetValueOrDefault(id, (_pages.Count, 0u));
-        var index = (int)(nonce.Count % SlotsPerPage);
-        var position = (page * PageSize) + (index * SlotSize);
-        if ((used & (1u << index)) != 0)
-            return Read(position) is var known && known.Tag == use.Tag ? null : known;
+    /// <summary>Each proven reuse, with the first use of its nonce.</summary>
+    public List<(NonceUse First, NonceUse Second)> Reuses { get; } = [];
 
-        if (Count == most)
+    /// <summary>Envelopes that do not open, and differ from their nonce's first use more than by damage.</summary>
+    public List<(NonceUse First, NonceUse Second)> Suspects { get; } = [];
+
+    private static bool HasMore(in CarvedEnvelope one, in CarvedEnvelope other)
+    {
+        if (one.IsOpened)
+            return true;
+
+        // A flipped bit in compressed data, or in its flag, moves the values.
+        var (isMoved, known) = (one.IsCompressed || other.IsCompressed, other.Values);
+        return one.Values.Any(value => !known.Any(same => ReferenceEquals(same.Canary, value.Canary)
+            && (isMoved || same.Position == value.Position)));
+    }
+
+    /// <summary>Records a use. Returns the nonce's first use if the two differ, but nothing proves a reuse.</summary>
+    private NonceUse? Add(NonceUse use, int most)
+    {
+        ref readonly var second = ref use.Envelope;
+        if (!_first.TryGetValue(use, out var known))
         {
-            Dropped++;
+            if (second is { IsOpened: false, Values.IsEmpty: true })
+                return null;
+            if (_first.Count < most)
+                _first.Add(use);
+            else
+                Dropped++;
             return null;
         }
 
-        Write(position, use);
-        _pages[id] = (page, used | (1u << index));
-        Count++;
-        return null;
-    }
-
-    public static UInt128 Tag(Envelope envelope) => BinaryPrimitives.ReadUInt128LittleEndian(envelope.Tag);
-
-    public void Dispose() => _slots.Dispose();
-
-    private NonceUse Read(long position)
-    {
-        Span<byte> bytes = stackalloc byte[SlotSize];
-        _slots.Position = position;
-        _slots.ReadExactly(bytes);
-        var slot = MemoryMarshal.Read<Slot>(bytes);
-        return new(slot.Tag, _files[slot.File].Image, _files[slot.File].File, slot.Offset) { IsOfRow = slot.IsOfRow };
-    }
-
-    private void Write(long position, NonceUse use)
-    {
-        if (_files is not [.., var last] || !ReferenceEquals(last.Image, use.Image) || last.File != use.File)
-            _files.Add((use.Image, use.File));
-        if (position >= memoryBytes && _slots is MemoryStream memory)
+        ref readonly var first = ref known.Envelope;
+        var isCopy = second.IsOpened
+            ? first.Tag == second.Tag
+            : second.Length > 0 && (first.Tag.First == second.Tag.First || first.Tag.Last == second.Tag.Last);
+        if (isCopy)
+            return null;
+        if (HasMore(first, second) && HasMore(second, first))
         {
-            // Deleted at once, so that not even a kill leaves it behind.
-            var path = Path.GetTempFileName();
-            var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
-            File.Delete(path);
-            memory.WriteTo(file);
-            _slots = file;
+            Reuses.Add((known, use));
+            return null;
         }
 
-        Span<byte> bytes = stackalloc byte[SlotSize];
-        MemoryMarshal.Write(bytes, new Slot(use.Tag, use.Offset, _files.Count - 1, use.IsOfRow));
-        _slots.Position = position;
-        _slots.Write(bytes);
+        // A guessed length counts only if it is the first one's. A tag of zeros was never written.
+        var hasOtherTag = first.IsOpened && second.Tag != default && (second.IsWhole || second.Length == first.Length);
+        return hasOtherTag || first.Head != second.Head ? known : null;
     }
 
-    [StructLayout(LayoutKind.Sequential, Size = SlotSize)]
-    private readonly record struct Slot(UInt128 Tag, long Offset, int File, bool IsOfRow);
+    private sealed class SameNonce : IEqualityComparer<NonceUse>
+    {
+        public bool Equals(NonceUse x, NonceUse y) =>
+            x.Envelope.Nonce == y.Envelope.Nonce && x.Envelope.Key.Fingerprint == y.Envelope.Key.Fingerprint;
+
+        public int GetHashCode(NonceUse use) => use.Envelope.Nonce.GetHashCode() ^ (int)use.Envelope.Key.Fingerprint;
+    }
 }

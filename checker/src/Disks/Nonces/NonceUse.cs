@@ -1,32 +1,45 @@
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
-using Elastickv.Jepsen.Checker.Formats.Envelopes;
-using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Disks.Carving;
 using Elastickv.Jepsen.Checker.Formats.Rows;
-using Elastickv.Jepsen.Checker.Formats.Wal;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
-/// <summary>The location and authentication tag of an envelope that uses a nonce.</summary>
-/// <param name="Tag">The tag of the envelope: another tag means other content.</param>
-internal readonly record struct NonceUse(UInt128 Tag, DiskImage Image, string File, long Offset)
+/// <summary>One envelope of a carved file.</summary>
+internal readonly record struct NonceUse(CarvedFile File, int Index)
 {
-    /// <summary>Whether the envelope is that of a row, and not of a log entry.</summary>
-    public bool IsOfRow { get; init; }
+    private const int LongestShownValue = 48;
 
-    /// <summary>Rereads the file and returns the row at this location, or null.</summary>
-    public StoredRow? Row()
+    public ref readonly CarvedEnvelope Envelope => ref File.Envelopes.ItemRef(Index);
+
+    /// <summary>The key of its row without the version, or as it is stored if no reader knows its encoding.</summary>
+    public byte[]? RowKey => Envelope.StoredKey is not { } stored ? null
+        : (KeyCodec.Comparable.Decode(stored) ?? stored) is var key && KeyCodec.EndsWithTimestamp(key)
+            ? key[..^KeyCodec.TimestampSize]
+            : stored;
+
+    public static IEnumerable<NonceUse> In(CarvedFile file) =>
+        Enumerable.Range(0, file.Envelopes.Length).Select(index => new NonceUse(file, index));
+
+    /// <summary>Says where two envelopes with one nonce are, and what each of them holds.</summary>
+    public static string DescribeReuse(NonceUse first, NonceUse second) =>
+        $"nonce {second.Envelope.Nonce} was used twice with key {second.Envelope.Key.Id}: in {first} and in {second}; "
+            + $"the first is {first.DescribeContent()}, and the second is {second.DescribeContent()}";
+
+    public override string ToString() =>
+        $"{File.Path} of {File.Image.QualifiedNode} ({File.Image.Label}) at offset {Envelope.Offset}";
+
+    /// <summary>Shows only values that clients wrote, because any other plaintext may hold a key.</summary>
+    private string DescribeContent()
     {
-        var (file, offset, tag) = (File, Offset, Tag);
-        return RowSources.Of(Image).FirstOrDefault(source => source.File.Path == file)?.Read()
-            .FirstOrDefault(row => row.Offset == offset && row.Kind == RowKind.Version && Envelope.Fits(row.Body) && NonceLedger.Tag(new Envelope(row.Body)) == tag);
+        var what = RowKey is { } key ? $"the row of {PrintableKey.Of(key)}"
+            : !Envelope.IsOpened ? "an envelope"
+            : Envelope.IsOfRow ? "a row" : "a log entry";
+        if (Envelope.Values is not [var (canary, _), .. var others])
+            return $"{what} with no known value ({Envelope.Length} bytes)";
+        var value = canary.Value.Span[..Math.Min(canary.Value.Length, LongestShownValue)];
+        var shown = value.ContainsAnyExceptInRange((byte)' ', (byte)'~')
+            ? $"a value of {canary.Key}"
+            : $"the value {PrintableKey.Of(value)}";
+        return others.IsEmpty ? $"{what} with {shown}" : $"{what} with {shown} and {others.Length} more";
     }
-
-    /// <summary>Rereads the Raft log and returns the entry at this location, or null.</summary>
-    public WalEntry? Entry()
-    {
-        var (file, offset) = (File, Offset);
-        return new WalLog(Image).Entries().FirstOrDefault(entry => entry.File == file && entry.Offset == offset);
-    }
-
-    public override string ToString() => $"{File} of {Image.QualifiedNode} ({Image.Label}) at offset {Offset}";
 }

@@ -35,32 +35,6 @@ internal static class RowSources
         }
     }
 
-    /// <summary>
-    /// Returns the row sources of a file outside the node's live state, such as a backup or crash leftover.
-    /// </summary>
-    /// <exception cref="IOException">The file cannot be opened.</exception>
-    public static IEnumerable<RowSource> OfCopy(DiskImage image, DiskFile file)
-    {
-        if (file.Length == 0 || (!PebbleFolder.IsUnfinished(image, file) && All(image with { Files = [file] }).Any()))
-            return [];
-        if (SnapshotFile.Begins(file))
-        {
-            return
-            [
-                new CopiedSnapshotRows(image, file),
-                .. TablesPart.Of(file, includeTruncated: true)
-                    .Where(part => UnfinishedTable.Is(part.Table))
-                    .Select(part => new UnfinishedTableRows(image, file, part.Table, part.Start)),
-            ];
-        }
-
-        if (TableFile.IsTable(file) && UnfinishedTable.Is(file))
-            return [new UnfinishedTableRows(image, file, file, 0)];
-        if (IsPebbleLog(file) || TableFile.IsTable(file))
-            return [new PebbleRows(image, file)];
-        return SqlitePages.IsDatabase(file) ? [new SqliteRows(image, file, SqliteWalOf(image, file))] : [];
-    }
-
     public static DiskFile? SqliteWalOf(DiskImage image, DiskFile database) =>
         image.Files.FirstOrDefault(other => other.Path == database.Path + WalSuffix);
 

@@ -37,7 +37,7 @@ internal sealed class LifeAuditTests
 
         Assert.That(audit.Check(disk, ""), Is.Empty);
         Assert.That(
-            disk.Nonces.Select(nonce => nonce.Purpose).Distinct(),
+            audit.Nonces.All.Select(nonce => nonce.Key.Purpose).Distinct(),
             Is.EquivalentTo([KeyPurpose.Storage, KeyPurpose.Raft]));
     }
 
@@ -98,7 +98,12 @@ internal sealed class LifeAuditTests
 
         var (audit, disk) = before.Add([edited with { Files = edited.Files.Remove(SidecarFile.Of(edited)!) }]);
 
-        Assert.That(disk.Nonces, Has.Count.EqualTo(first.Nonces.Count).And.Not.EqualTo(first.Nonces));
-        Assert.That(audit.Check(disk, ""), Is.EqualTo([LifeViolations.StorageNonce]));
+        var (proofs, name) = (new List<string>(), PrintableKey.Of(row.UserKey.Span));
+        Assert.That(audit.Nonces.All.Count(), Is.EqualTo(before.Nonces.All.Count() + 1));
+        Assert.That(audit.Check(disk, "", (_, proof) => proofs.Add(proof)), Is.EqualTo([LifeViolations.StorageNonce]));
+        Assert.That(
+            proofs.Single(),
+            Does.Match(@"fsm.* \(an earlier step\) at offset \d+ and in .*fsm.* \(this step\)")
+                .And.Contain($"the first is the row of {name} with").And.Contain($"the second is the row of {name}"));
     }
 }

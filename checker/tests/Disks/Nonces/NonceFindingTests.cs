@@ -34,7 +34,10 @@ internal sealed class NonceFindingTests
 
         var found = Check().Findings.Single();
 
-        Assert.That(found.Message, Does.Match($@"^nonce {Id("n2")}\.1\.\d+ was used twice with key 1: in {Snapshot} of n2 \(final\) at offset \d+ and in {Snapshot} of n2 \(final\) at offset {found.Offset}$"));
+        Assert.That(found.Message, Does.Match(
+            $@"^nonce {Id("n2")}\.1\.\d+ was used twice with key 1: in {Snapshot} of n2 \(final\) at offset \d+ "
+            + $@"and in {Snapshot} of n2 \(final\) at offset {found.Offset}; "));
+        Assert.That(found.Message, Does.Match("first is the row of .*k0220 with .*second is the row of .*k0221 with "));
         Assert.That((found.Kind, found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("nonce-reused", "n2", "final", Snapshot, "!redis|str|k0221")));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(220), _cluster.OperationAt(221) }));
     }
@@ -68,7 +71,10 @@ internal sealed class NonceFindingTests
 
         var found = Check().Findings.First(finding => finding.Kind == "nonce-reused");
 
-        Assert.That(found.Message, Does.Match($@"^nonce {Id("n1")}\.1\.1 was used twice with key 2: in {Wal} of n1 \(final\) at offset \d+ and in {Wal} of n1 \(final\) at offset {found.Offset}$"));
+        Assert.That(found.Message, Does.Match(
+            $@"^nonce {Id("n1")}\.1\.1 was used twice with key 2: in {Wal} of n1 \(final\) at offset \d+ "
+            + $@"and in {Wal} of n1 \(final\) at offset {found.Offset}; "));
+        Assert.That(found.Message, Does.Match("first is a log entry with (a|the) value.*second is a log entry with "));
         Assert.That((found.Node, found.Capture, found.File, found.Key), Is.EqualTo(("n1", "final", Wal, ForgedCluster.KeyAt(220))));
         Assert.That(found.Operations, Is.EqualTo(new[] { _cluster.OperationAt(220), _cluster.OperationAt(221) }));
     }

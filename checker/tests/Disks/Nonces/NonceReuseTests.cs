@@ -29,6 +29,25 @@ internal sealed class NonceReuseTests
     }
 
     [Test]
+    public void An_envelope_that_may_be_sealed_again_is_inconclusive()
+    {
+        var moved = new ForgedRow(Sketch.Sealed("a", 7).Key, Sketch.Sealed("b", 7).Value);
+
+        Check(Sketch.Run(Sketch.Node("n1").WithStore(Sketch.Sealed("a", 7))
+                .WithFile("data/n1/fsm.db-migrate-1/000002.log", Sketch.StoreLog(2, 1, moved))))
+            .AssertKinds("nonce-suspect?");
+    }
+
+    [TestCase(CanaryType.Text, ExpectedResult = Verdict.Unknown)]
+    [TestCase(CanaryType.Message, ExpectedResult = Verdict.Valid)]
+    public Verdict An_acknowledged_string_must_be_found_in_an_envelope(string type) =>
+        Check(Sketch.Run(Sketch.Node("n1").WithStore(Sketch.Sealed("a", 7))) with
+        {
+            PhasesReached = [Phase.Phase0, Phase.Phase1],
+            Canaries = [new Canary(Phase.Phase1, "a", SHA256.HashData([1]), Acked: true) { Type = type }],
+        }).Verdict;
+
+    [Test]
     public void A_dump_alone_needs_no_nonce() => Assert.That(
         Check(Sketch.RunOf(new Disk("backup").With("redis/db_0/k", [1]).Image) with { PhasesReached = [Phase.Phase1] })
             .Findings,
@@ -83,9 +102,9 @@ internal sealed class NonceReuseTests
     }
 
     [Test]
-    public void Only_the_first_reuses_of_a_file_are_traced_to_their_writes() => Assert.That(
+    public void Every_reuse_is_traced_to_its_writes() => Assert.That(
         Check(Reuse(23, 23) with { ListsAllFindings = true }).Findings.CountBy(one => one.Operations.Length),
-        Is.EquivalentTo(new Dictionary<int, int> { [2] = 20, [0] = 2 }));
+        Is.EquivalentTo(new Dictionary<int, int> { [2] = 22 }));
 
     /// <summary>Rows with one nonce, of which the first have known writes.</summary>
     private static RunRecord Reuse(int rows, int known)

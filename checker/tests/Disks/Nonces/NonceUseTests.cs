@@ -1,23 +1,28 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Nonces;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
-using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 internal sealed class NonceUseTests
 {
+    private const string Value = "CNRYk3vQ9xLr2TzB7mWc5HdY8pJf4NsG6uEa1oRi0XbVqZt";
+
     [Test]
-    public void A_row_is_found_again_by_its_place_and_its_tag()
+    public void A_reuse_names_both_rows_and_only_the_values_of_clients()
     {
-        const string Table = "data/n1/fsm.db/000007.sst";
-        var image = Sketch.Node("n1").WithFile(Table, ForgedTable.Of([Sketch.Applied(9), Sealer.Clear("a", 5, []), Sketch.Sealed("b", 5), Sketch.Sealed("c", 6)])).Image("final");
-        var row = RowSources.Of(image).Single().Read().Last();
+        var value = Encoding.ASCII.GetBytes(Value);
+        var table = ForgedTable.Of(
+            [Sketch.Applied(9), Sketch.Sealed("b", 5, body: value), Sketch.Sealed("c", 5, body: Sketch.Key(3))]);
+        var run = Sketch.Run(Sketch.Node("n1").WithFile("data/n1/fsm.db/000007.sst", table)) with
+        {
+            Canaries = [new Canary(Phase.Phase1, "b", value, Acked: true)],
+        };
 
-        var use = new NonceUse(NonceLedger.Tag(new Envelope(row.Body)), image, Table, row.Offset);
-
-        Assert.That(use.Row()?.CommitTimestamp, Is.EqualTo(6));
-        Assert.That((use with { Offset = row.Offset + 1 }).Row(), Is.Null);
-        Assert.That(use.Entry(), Is.Null);
+        Assert.That(
+            new NonceChecker().Check(run, CancellationToken.None).Findings.Single().Message,
+            Does.EndWith($"the first is the row of b with the value {Value}, and the second is the row of c with no "
+                + "known value (66 bytes)"));
     }
 }

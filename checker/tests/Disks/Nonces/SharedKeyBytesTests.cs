@@ -42,7 +42,7 @@ internal sealed class SharedKeyBytesTests
         var image = Captured.Image("phase2");
         var (before, first) = new LifeAudit([RealNode.Kek]).Add([image]);
         var id = isRaftKey ? first.Sidecar!.ActiveRaft : first.Sidecar!.ActiveStorage;
-        var used = first.Nonces.First(one => one.Purpose == KeyPurpose.Raft == isRaftKey).Nonce;
+        var used = before.Nonces.All.First(one => one.IsOfRow != isRaftKey).Nonce;
 
         var (audit, disk) = before.Add([AddCopyOfKey(Reseal(image, before.FindKey(id)!, used), id)]);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 
 /// <summary>Which entries of a log have a nonce. The raft cutover is entry 200.</summary>
-internal sealed class NonceCollectorTests
+internal sealed class LogNoncesTests
 {
     private const int VersionAt = 9;
     private const int KeyIdEndsAt = 14;
@@ -16,7 +16,6 @@ internal sealed class NonceCollectorTests
     public void Only_entries_above_the_cutover_are_treated_as_encrypted(ulong index, int expected) =>
         Assert.That(Sealed(new ForgedEntry(2, index, Sketch.Entry(201, [2]).Data)), Is.EqualTo(expected));
 
-    [TestCase(0, 2, TestName = "The context of a read")]
     [TestCase(VersionAt, 2, TestName = "An envelope of another version")]
     [TestCase(KeyIdEndsAt, 9, TestName = "An envelope under an unknown key")]
     public void An_entry_that_only_resembles_an_encrypted_proposal_is_ignored(int place, byte value)
@@ -25,6 +24,15 @@ internal sealed class NonceCollectorTests
         entry.Data[place] = value;
 
         Assert.That(Sealed(entry), Is.Zero);
+    }
+
+    [Test]
+    public void An_envelope_counts_under_any_framing_of_its_entry()
+    {
+        var entry = Sketch.Entry(201, [2]);
+        entry.Data[0] = 2;
+
+        Assert.That(Sealed(entry), Is.EqualTo(1));
     }
 
     [TestCase("n1", false)]
