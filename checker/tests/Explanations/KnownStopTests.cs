@@ -41,7 +41,7 @@ internal sealed class KnownStopTests
             "\t/src/adapter/redis.go:31 +0x1d",
         ];
         var sketch = new RunSketch().Log("n1", ["2026/01/01 00:00:00 ready", .. panic]).Exit(10, "n1", panic)
-            .Start(11, "n1").Calls(30, 31, "n1", "write", "another bug");
+            .Start(11, "n1").Calls(30, 31, "n1", "write", "corrupt by another bug");
         var when = new IssueTrigger(TriggerEvent.Request) { Name = ["SCAN", "RawScan*"], Seconds = 5 };
 
         return sketch.Explain(Stop with { PanicIn = ["kv.f"], When = when }, new FailuresExplanation("another bug"))

@@ -20,9 +20,6 @@ internal static class ErrorTexts
     /// <summary>Newer builds put this in place of a lost leader, a timeout, a broken connection or a cutover.</summary>
     public const string OutcomeUnknown = "outcome unknown";
 
-    /// <summary>The HTTP error code of a write that may have been executed, although its status is 409.</summary>
-    public const string OutcomeUnknownCode = "OperationOutcomeUnknown";
-
     /// <summary>How the reference node's HTTP errors begin if it has not proposed the write.</summary>
     public const string NothingDone = "nothing was done";
 

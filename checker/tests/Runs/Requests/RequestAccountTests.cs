@@ -105,12 +105,12 @@ internal sealed class RequestAccountTests
         return Judge(sketch.Run).Results[0].Requests.Single().Reason;
     }
 
-    [TestCase("read", ExpectedResult = Verdict.Valid)]
-    [TestCase("write incr enqueue", ExpectedResult = Verdict.Invalid)]
-    public Verdict An_error_that_is_listed_as_an_answer_must_not_replace_every_write(string functions)
+    [TestCase("read", 52, ExpectedResult = Verdict.Valid)]
+    [TestCase("write incr enqueue", 60, ExpectedResult = Verdict.Invalid)]
+    public Verdict An_error_that_is_listed_as_an_answer_must_not_replace_every_write(string functions, int until)
     {
         var run = Fail(CreateRun(), "ERR later", one => one.Time > RunSketch.At(45)
-            && functions.Split(' ').Contains(one.Function));
+            && one.Time < RunSketch.At(until) && functions.Split(' ').Contains(one.Function));
         var row = new LawfulErrorExplanation("later", ErrorMeaning.Answer).Row;
 
         return Judge(run with { LawfulErrors = [row] }).Verdict;
@@ -309,7 +309,7 @@ internal sealed class RequestAccountTests
         var sketch = new RunSketch();
         sketch.Call(1, "n1", "read", "k");
         sketch.Call(2, "n1", "read", "k", "EOF");
-        sketch.Call(3, "n1", "read", "k", "invalid request");
+        sketch.Call(3, "n1", "read", "k", "invalid header");
 
         Assert.That(
             sketch.Explain(new FailuresExplanation("invalid")).Shares,

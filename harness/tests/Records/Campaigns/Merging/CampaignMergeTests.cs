@@ -62,8 +62,8 @@ internal sealed class CampaignMergeTests : IDisposable
     public Verdict A_check_may_be_off_if_any_shard_saw_it_off_on_the_base(string offOnBase)
     {
         var blind = Valid("a") with { Judgement = BaseSightTests.CreateBlind("rows:store") };
-        BaseSight.Write(Store("1/2", blind).Root, BaseSight.Unasked);
-        BaseSight.Write(Store("2/2", Valid("b")).Root, new([offOnBase], []));
+        BaseSight.Write(Store("1/2", blind, isGate: false).Root, BaseSight.Unasked);
+        BaseSight.Write(Store("2/2", Valid("b"), isGate: false).Root, new([offOnBase], []));
 
         return Merge().Verdict;
     }
@@ -269,12 +269,13 @@ internal sealed class CampaignMergeTests : IDisposable
     private CampaignResult Merge() => CampaignMerge.Read([_folder.Path], PlanSample.Faults);
 
     /// <summary>Stores a finished shard of one run, and removes the run's folder.</summary>
-    private CampaignFolder Store(string shard, CampaignOutcome outcome, string build = "x", string? waiver = null)
+    private CampaignFolder Store(
+        string shard, CampaignOutcome outcome, string build = "x", string? waiver = null, bool isGate = true)
     {
         var (store, time) = (_folder.At($"artifact-{++_stores}/store"), DateTimeOffset.UnixEpoch.AddHours(_stores));
         var shared = new Dictionary<string, string>(StringComparer.Ordinal) { ["node build"] = build };
         var folder = CampaignFolder.Open(store, shared, time);
-        var campaign = new Campaign("gate", IsComplete: true, [outcome.Run]) { Waivers = new Waivers(waiver is null ? [] : [waiver]) };
+        var campaign = new Campaign("gate", isGate, [outcome.Run]) { Waivers = Waivers.Parse([waiver ?? ""]) };
         ShardFile.Write(folder, campaign, Shard.TryParse(shard)!, shared);
         var run = new RunStore(store).Create(outcome.Run.Name, time);
         using (var verdict = File.Create(run.Verdict))

@@ -166,16 +166,14 @@ internal sealed class CampaignReportTests
     }
 
     [Test]
-    public void An_unlisted_error_leads_to_the_command_that_accepts_it()
+    public void An_error_that_keeps_coming_leads_to_its_bug_report()
     {
         var run = CampaignSample.Outcome(Bad, Verdict.Invalid);
-        var error = new Finding(MechanismCatalogue.KeepsFailing, "ERR no primary") { Subject = "^ERR no primary$" };
+        var error = new Finding(MechanismCatalogue.KeepsFailing, "ERR no primary");
         var cause = new Cause(MechanismCatalogue.KeepsFailing, "an unknown error", error, 1);
         var result = Result with { Outcomes = [run with { Judgement = run.Judgement! with { Causes = [cause] } }] };
 
-        Assert.That(
-            new CampaignDocument(result).Next?.Command,
-            Is.EqualTo("elastickv-jepsen known-issue store/reset --add-to known-issues.json"));
+        Assert.That(new CampaignDocument(result).Next?.Command, Is.EqualTo("elastickv-jepsen explain store/reset"));
     }
 
     [TestCase(Direction.Looser, "1. a guard is gone at a start; before: exits: bad key")]
