@@ -18,12 +18,13 @@ internal static class DriftedRows
             visitor.Visit([], []);
         }
 
-        return body.ToArray();
+        return Drift.Current.Compression == 3 ? SnappyFrames.Encode(body.ToArray()) : body.ToArray();
     }
 
     public static void Scan<TVisitor>(byte[] body, KeyFormat keys, ref TVisitor visitor)
         where TVisitor : IRowVisitor, allows ref struct
     {
+        body = Drift.Current.Compression == 3 ? SnappyFrames.Decode(body) : body;
         using var reader = new BinaryReader(Wrap(new MemoryStream(body), CompressionMode.Decompress));
         while (Read() is [_, ..] key && visitor.Visit(keys.Decode(key), Read()))
         {
@@ -41,9 +42,6 @@ internal static class DriftedRows
     {
         1 => new GZipStream(stream, mode),
         2 => new ZstandardStream(stream, mode),
-        3 => mode == CompressionMode.Compress
-            ? IronSnappy.Snappy.OpenWriter(stream)
-            : IronSnappy.Snappy.OpenReader(stream),
         _ => stream,
     };
 
