@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
 
@@ -52,10 +53,28 @@ internal sealed class KnownExitTests
         Assert.That(error.Signature, Does.Contain("raftBootstrap"));
     }
 
-    private static string? Find(int code, params string[] output)
+    [Test]
+    public async Task An_exit_fails_after_all_if_its_bug_is_not_confirmed([Values] bool isConfirmed)
+    {
+        var judge = new DifferenceJudge { Known = Judge.Known };
+        Find(judge, 2, "panic: removed all voters", "goroutine 9 [running]:",
+            "github.com/bootjp/elastickv/internal/raftengine/etcd.(*Engine).applyConfChangeCommitted(0x1)",
+            "\t/src/file.go:1 +0x1");
+
+        var report = await judge.AddUnearnedAsync(
+            new(TwinReport.Clear, "encrypted", 1), (_, _, _) => Task.FromResult(isConfirmed), CancellationToken.None);
+
+        Assert.That(
+            report.Differences.Where(report.Fails).Select(one => one.Cause),
+            isConfirmed ? Is.Empty : Has.One.Contains("like U-80"));
+    }
+
+    private static string? Find(int code, params string[] output) => Find(Judge, code, output);
+
+    private static string? Find(DifferenceJudge judge, int code, params string[] output)
     {
         var request = new Request("X", "");
         var reply = Reply.CreateLost(request, "") with { Exit = NodeStops.ReadError(code, [.. output], output[^1]) };
-        return Judge.FindKnownExit(new(new Trial(new(new RequestTable("admin"), [request]), [reply], [reply]), 0));
+        return judge.FindKnownExit(new(new Trial(new(new RequestTable("admin"), [request]), [reply], [reply]), 0));
     }
 }

@@ -98,6 +98,29 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
+    public void A_build_without_the_listed_bugs_avoids_nothing_and_its_shards_fit_those_of_a_build_with_them()
+    {
+        var listed = new KnownIssueChoice(KnownIssueFile.ShippedIssues, Accepts: true);
+        var absent = listed.Issues.Select(issue => KeyValuePair.Create(issue.Id, Standing.NotShown));
+        var (definition, all) = PlanWith(listed);
+        var (_, runs) = PlanWith(listed with { Confirmations = new(Confirmations.None.Standings.AddRange(absent)) });
+
+        var shares = CampaignSchedule.ShareOf(new(1, 2), all, all, definition)
+            .AddRange(CampaignSchedule.ShareOf(new(2, 2), runs, all, definition));
+
+        Assert.That(runs.SelectMany(run => run.Plan.Settings.Avoid), Is.Empty);
+        Assert.That(runs.Select(run => run.Name), Does.Contain("follower-misses-rotation"));
+        Assert.That(shares.Select(run => run.Id), Is.Unique.And.SupersetOf(all.Select(run => run.Id)));
+
+        static (CampaignDefinition, ImmutableArray<CampaignRun>) PlanWith(KnownIssueChoice known)
+        {
+            var planner = new CampaignPlanner(Subject(Able) with { Known = known }, FaultCatalogue.All);
+            var change = CampaignCatalogue.PullRequestOf(planner);
+            return (change, CampaignSchedule.Plan([(planner, change)], TimeSpan.MaxValue, 1).Runs);
+        }
+    }
+
+    [Test]
     public void A_gate_without_encryption_has_no_rollout_step()
     {
         var setup = SetupSample.Of("--no-encryption");

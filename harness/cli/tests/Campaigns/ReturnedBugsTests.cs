@@ -21,9 +21,8 @@ internal sealed class ReturnedBugsTests
         Assert.That(await CountAsync(rate, rate, Verdict.Valid), Is.AtLeast(Comparisons * 0.99));
 
     [Test]
-    public async Task A_base_that_does_not_start_proves_nothing() => Assert.That(
-        await ReturnedBugsStage.CompareAsync(
-            Bug, _ => Task.FromResult(new ReproResult(Verdict.Unknown, "") { HasStarted = false })),
+    public async Task A_base_that_never_reaches_the_trigger_proves_nothing() => Assert.That(
+        await ReturnedBugsStage.CompareAsync(Bug, _ => Task.FromResult(new ReproResult(Verdict.Unknown, ""))),
         Is.Null);
 
     private static async Task<int> CountAsync(double rate, double baseRate, Verdict verdict)

@@ -3,6 +3,9 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// <summary>Where runs are stored by default, and how they stay out of a git repository.</summary>
 internal static class StoreLocation
 {
+    /// <summary>The folder of results by build. A command may write it before any run.</summary>
+    public const string Results = "base-results";
+
     private const string Usual = "store";
     private const string Alternative = "jepsen-store";
     private const string IgnoreFile = ".gitignore";
@@ -21,7 +24,7 @@ internal static class StoreLocation
         """;
 
     /// <summary>The suite's other folders. A store named <see cref="Alternative"/> is ignored as a whole.</summary>
-    private const string Caches = "/base-results/\n/proof/\n/go-coverage/\n";
+    private const string Caches = $"/{Results}/\n/proof/\n/go-coverage/\n";
 
     /// <summary>The store of the working directory.</summary>
     public static string Default => Choose(".");
@@ -37,7 +40,8 @@ internal static class StoreLocation
         {
             var store = new RunStore(path);
             var isFree = !Path.Exists(path) || Directory.GetFileSystemEntries(path).All(IsHidden);
-            return isFree || store.IsMarked || store.Runs.Any() ? Usual : Alternative;
+            var hasResults = Directory.Exists(Path.Combine(path, Results));
+            return isFree || hasResults || store.IsMarked || store.Runs.Any() ? Usual : Alternative;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

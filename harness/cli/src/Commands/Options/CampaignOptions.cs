@@ -125,17 +125,15 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
         CampaignOrder PlanFor(int plannedJobs)
         {
-            var lanes = runShard.Count * plannedJobs;
-            var planners = subjects
-                .Select(subject => new CampaignPlanner(subject, faults))
-                .Select(planner => (Planner: planner, Definition: source.For(planner, budget * lanes / subjects.Length)))
-                .ToList();
-            var definition = planners[0].Definition;
-            var (runs, skipped) = CampaignSchedule.Plan(planners, budget, lanes);
-            runs = kind.IsSeeded ? EarlierNights.AddOpen(runs, baseline, subjects) : runs;
+            var (lanes, earlier) = (runShard.Count * plannedJobs, kind.IsSeeded ? baseline : null);
+            var (planner, definition, runs, skipped) = Plan(source, subjects, budget, lanes, earlier);
+            var listed = shard.Count == 1 || subjects[0].Known.Trials is null
+                ? runs
+                : Plan(source, [.. subjects.Select(one => one with { Known = known })], budget, lanes, earlier).Runs;
+            var share = CampaignSchedule.ShareOf(runShard, runs, listed, definition);
             return new CampaignOrder
             {
-                Campaign = new Campaign(source.Name, definition.Complete, CampaignSchedule.ShareOf(runShard, runs, definition))
+                Campaign = new Campaign(source.Name, definition.Complete, share)
                 {
                     NeedsEveryRun = definition.NeedsEveryRun,
                     FillsBudget = definition.OffersChoice,
@@ -149,8 +147,9 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Kind = kind,
                 FailsFast = parsed.GetValue(_failFast),
                 IsDryRun = parsed.GetValue(_dryRun),
-                Added = kind.IsFile ? planners[0].Planner.ListAdded(definition, runs) : [],
+                Added = kind.IsFile ? planner.ListAdded(definition, runs) : [],
                 AllRuns = runs,
+                ListedRuns = listed,
                 Budget = budget,
                 Shard = shard,
                 IsSeparate = parsed.GetValue(_separate),
@@ -166,6 +165,17 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Store = parsed.GetRequiredValue(_store),
             };
         }
+    }
+
+    /// <param name="earlier">The night whose open runs are repeated; null for none.</param>
+    private (CampaignPlanner, CampaignDefinition, ImmutableArray<CampaignRun> Runs, ImmutableArray<SkippedRun>) Plan(
+        CampaignSource source, ImmutableArray<CampaignSubject> subjects, TimeSpan budget, int lanes, Baseline? earlier)
+    {
+        var planners = subjects.Select(subject => new CampaignPlanner(subject, faults))
+            .Select(planner => (Planner: planner, Definition: source.For(planner, budget * lanes / subjects.Length)))
+            .ToList();
+        var (runs, skipped) = CampaignSchedule.Plan(planners, budget, lanes);
+        return (planners[0].Planner, planners[0].Definition, EarlierNights.AddOpen(runs, earlier, subjects), skipped);
     }
 
     private Shard ReadRunShard(ParseResult parsed, Shard shard) =>

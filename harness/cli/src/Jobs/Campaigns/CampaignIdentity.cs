@@ -61,15 +61,14 @@ internal static class CampaignIdentity
     {
         var shared = new SortedDictionary<string, string>(StringComparer.Ordinal)
         {
-            ["planned runs (seed, files, options, or what the machines can do)"] = Digest(order.AllRuns, run => run.Id),
+            ["planned runs (seed, files, options, or what the machines can do)"] =
+                Digest(order.ListedRuns, run => run.Id),
             ["completeness"] = $"{order.Campaign.IsComplete}",
             [SharedKnownIssues] = $"{identity[KnownIssues]} {order.Campaign.AcceptsKnown}",
             [SharedSuite] = Subjects.SuiteVersion,
         };
         foreach (var subject in order.Subjects)
             shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
-        if (order.KnownIssues.FindAvoidances(order.Subjects[0].Node, scenario: null) is [_, ..] avoid)
-            shared["confirmed bugs (repeat the shard with fewer)"] = string.Join(' ', avoid.Select(one => one.Issue));
         if (order.IsSeparate)
             shared["--separate"] = "given";
         if (order.LastGood is { } lastGood)

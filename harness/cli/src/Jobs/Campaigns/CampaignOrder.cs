@@ -23,6 +23,9 @@ internal sealed record CampaignOrder
 
     public required ImmutableArray<CampaignRun> AllRuns { get; init; }
 
+    /// <summary>The runs of a build with every listed bug. Shards agree on these, whatever each confirms.</summary>
+    public ImmutableArray<CampaignRun> ListedRuns { get => field.IsDefault ? AllRuns : field; init; }
+
     /// <summary>The time of the whole command; <see cref="Timeout.InfiniteTimeSpan"/> for none.</summary>
     public required TimeSpan Budget { get; init; }
 

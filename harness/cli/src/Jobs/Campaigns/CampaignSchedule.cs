@@ -66,4 +66,15 @@ internal static class CampaignSchedule
         definition.OffersChoice
             ? [.. runs.Where((_, index) => index % shard.Count == shard.Number - 1)]
             : shard.Of(runs);
+
+    /// <summary>Returns one shard's runs. Shards that have confirmed different bugs leave none out.</summary>
+    /// <param name="listed">See <see cref="CampaignOrder.ListedRuns"/>.</param>
+    public static ImmutableArray<CampaignRun> ShareOf(
+        Shard shard, ImmutableArray<CampaignRun> runs, ImmutableArray<CampaignRun> listed,
+        CampaignDefinition definition)
+    {
+        var others = runs.ExceptBy(listed.Select(run => run.Id), run => run.Id, StringComparer.Ordinal);
+        var own = ShareOf(shard, listed, definition).AddRange(ShareOf(shard, [.. others], definition));
+        return [.. own.SelectMany(mine => runs.Where(run => run.Id == mine.Id).Take(1))];
+    }
 }

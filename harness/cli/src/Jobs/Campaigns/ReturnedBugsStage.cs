@@ -15,6 +15,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : ICampaignStage
 {
+    private const int MaxVoidTries = 3;
+
     public string Name => "returned bugs";
 
     public bool IsSkippedAfterFailure => true;
@@ -28,7 +30,7 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
 
     /// <summary>Tries a bug on both builds in turn, for as long as that may change the ruling.</summary>
     /// <param name="tryOn">Runs the reproduction on the earlier build if given true, and else on the candidate.</param>
-    /// <returns>Null if the earlier build cannot run it.</returns>
+    /// <returns>Null if the earlier build does not reach the trigger, for example because of another bug.</returns>
     public static async Task<TriedFinding?> CompareAsync(KnownIssue issue, Func<bool, Task<ReproResult>> tryOn)
     {
         var threshold = BugTrials.IsQuick(issue) ? EvidenceThreshold.Step : EvidenceThreshold.Call;
@@ -36,8 +38,15 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
         {
             IsListed = true,
         };
-        while (await tryOn(true) is { HasStarted: true, IsUnsupported: false } old)
+        for (var voids = 0; voids < MaxVoidTries;)
         {
+            var old = await tryOn(true);
+            if (!old.ShowsBug && old.Verdict != Verdict.Valid)
+            {
+                voids++;
+                continue;
+            }
+
             found = found with { Base = found.Base!.Value.Add(old.ShowsBug) };
             if (old.ShowsBug || !Rule.NeedsTrial(found))
                 return found;
@@ -62,11 +71,10 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
             return;
         var (subject, queue) = (order.Subjects[0], context.Queue);
         var theirs = new BugTrials(old.Repeat(subject.CreateTrialRequest(order.Store)), context.Output);
-        var (shown, shared) = (await ours.ReadAsync(context.Stop), await theirs.ReadAsync(context.Stop));
+        var shown = await ours.ReadAsync(context.Stop);
 
         // Every shard has confirmed the bugs that are avoided.
-        var open = ours.Bugs.Where(issue =>
-            shown.Confirms(issue) && !shared.Confirms(issue) && (order.Shard.Number == 1 || !BugTrials.Avoids(issue)));
+        var open = ours.Bugs.Where(shown.Confirms).Where(bug => order.Shard.Number == 1 || !BugTrials.Avoids(bug));
 
         // A night leaves only a few minutes. What they do not decide stays as listed.
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
@@ -84,7 +92,7 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
                 return result;
             });
             if (found is null)
-                context.Output.WriteLine(ErrorLine.Of($"Not tested: {issue.Id}, which the base cannot try"));
+                context.Output.WriteLine(ErrorLine.Of($"Not tested: whether {issue.Id} is back"));
             else if (Decide(found) != Verdict.Valid)
                 Report(issue, found, proof, context);
         }

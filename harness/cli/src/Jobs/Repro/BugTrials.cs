@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -142,18 +143,21 @@ internal sealed class BugTrials : IBugTrials
             (await _store.Value).Add(issue, new(Verdict.Invalid, "it showed in its scenario"), isWhole: true);
     }
 
-    /// <summary>Runs a reproduction once.</summary>
+    /// <summary>Runs a reproduction once. A build that cannot be started gives no verdict.</summary>
+    /// <param name="isQuick">Whether a stored sighting or the bug's file alone will do.</param>
     public async Task<ReproResult> TryAsync(KnownIssue issue, bool isQuick, WorkQueue queue, CancellationToken stop)
     {
         try
         {
             var (store, build) = (await _store.Value, new Reproducer(_build, _setup, queue, TextWriter.Null));
-            return await store.TryAsync(build, issue, isQuick, stop);
+            return isQuick && store.Find(issue) is { ShowsBug: true } shown
+                ? shown
+                : await store.TryAsync(build, issue, isQuick, stop);
         }
         catch (Exception failure) when (failure is ClusterException or NodeFlagsException or PlanException
-            or DeadlineException or BadInputException or MalformedInputException)
+            or DeadlineException or EngineException or BadInputException or MalformedInputException)
         {
-            return new(Verdict.Unknown, failure.Message) { HasStarted = false };
+            return new(Verdict.Unknown, failure.Message);
         }
     }
 

@@ -26,9 +26,6 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>Whether the reproduction needs what this build or machine lacks.</summary>
     public bool IsUnsupported { get; init; }
 
-    /// <summary>False if a cluster or plan could not be set up.</summary>
-    public bool HasStarted { get; init; } = true;
-
     public string Status => Verdict switch
     {
         Verdict.Invalid => ShowsBug ? "still there" : "fail",

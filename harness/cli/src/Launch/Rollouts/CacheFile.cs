@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
@@ -21,7 +22,7 @@ internal static class CacheFile
         .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}");
 
     public static string NameFolder(string store, string build) =>
-        Path.Combine(store, "base-results", build.Split(':')[^1]);
+        Path.Combine(store, StoreLocation.Results, build.Split(':')[^1]);
 
     public static string Hash(object conditions) =>
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(conditions)));
