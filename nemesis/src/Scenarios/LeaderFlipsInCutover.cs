@@ -15,7 +15,7 @@ internal sealed class LeaderFlipsInCutover : Scenario
     public override string Name => "leader-flips-in-cutover";
 
     public override string Summary =>
-        "Transfers leadership eight times around the Raft cutover, under load. Writes must continue, and be encrypted "
+        "Transfers leadership many times around the Raft cutover, under load. Writes must continue, and be encrypted "
         + "after the cutover.";
 
     public override ImmutableArray<string> Ids => ["H-01", "H-11", "D-49", "D-51", "D-54"];
@@ -33,8 +33,10 @@ internal sealed class LeaderFlipsInCutover : Scenario
         for (var flip = 0; flip < 4; flip++)
             script.Do(new TransferLeader(), 0.01, FaultTarget.Leader);
         script.RollOutAmid(new TransferLeader(), 0.002, 0, FaultTarget.Leader);
-        for (var flip = 0; flip < 3; flip++)
-            script.Do(new TransferLeader(), 0.01, FaultTarget.Leader);
-        script.Grow(50).RollOut();
+
+        // Whichever node took the call must serve again, so each leads once more.
+        foreach (var node in script.Everyone)
+            script.Do(new MakeLeader(), 0, node).Grow(20);
+        script.RollOut();
     }
 }
