@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Accounts;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Accounts;
@@ -66,7 +68,7 @@ internal sealed class AccountChecker : IConcurrentChecker
 
         if (file.UnknownFormat is not null && Places.Of(file.KnownPath) is not (Place.Store or Place.RaftLog))
         {
-            lower.RequireOpened(image, file, file.Length);
+            lower.RequireOpened(image, file, file.Length > MetadataSize.Harmless);
             return;
         }
 
@@ -89,9 +91,9 @@ internal sealed class AccountChecker : IConcurrentChecker
                 return;
             if (unlisted > 0)
             {
-                // People leave their notes on the disks of an audit.
-                if (part.LooksRandom || lower.IsRun)
-                    lower.RequireOpened(image, file, unlisted);
+                // A digest looks random too. People leave their notes on the disks of an audit.
+                lower.RequireOpened(image, file, (part.LooksRandom && unlisted > SHA256.HashSizeInBytes)
+                    || (lower.IsRun && unlisted > MetadataSize.Harmless));
                 return;
             }
             // A disk that was captured in the midst of a run may show what was just being written.

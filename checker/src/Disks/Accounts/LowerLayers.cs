@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Checker.Disks.Carving;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Accounts;
@@ -19,11 +18,10 @@ internal sealed class LowerLayers(RunRecord run, AuditNotes notes, CancellationT
     private CanaryScan Scan => field ??= new CanaryScan(run);
 
     /// <summary>Doubts a file that is large enough to hide values, unless it shows an envelope or a value.</summary>
-    /// <param name="bytes">Its length, together with that of the files like it.</param>
-    public void RequireOpened(DiskImage image, DiskFile file, long bytes)
+    public void RequireOpened(DiskImage image, DiskFile file, bool isLarge)
     {
         notes.Count("unknown-files");
-        if (bytes <= MetadataSize.Harmless || HasEnvelope(image, file) || HasValue(image, file))
+        if (!isLarge || HasEnvelope(image, file) || HasValue(image, file))
             return;
         var message = $"{file.Path} of {image.Node} has {file.Length} bytes in an unknown format, and neither an "
             + "envelope nor a value was found in them, so they may hide one";
@@ -32,6 +30,7 @@ internal sealed class LowerLayers(RunRecord run, AuditNotes notes, CancellationT
             Node = image.Node,
             Capture = image.Label,
             File = file.Path,
+            Offset = 0,
         });
     }
 

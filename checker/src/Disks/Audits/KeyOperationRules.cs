@@ -155,7 +155,7 @@ internal sealed class KeyOperationRules(
         {
             if (live.Store is not null)
                 yield return live;
-            else if (!RowSources.AreUnknown(run.Disks, Place.Store))
+            else if (!RowSources.AreUnknown(run.Disks))
                 notes.Doubt(DescribeUnread(_image, "store"));
         }
     }

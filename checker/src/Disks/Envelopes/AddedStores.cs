@@ -28,7 +28,7 @@ internal sealed class AddedStores(RunRecord run, Lazy<RowAuditor> rows, AuditNot
 
     public void Check(DiskImage image)
     {
-        if (RowSources.AreUnknown(run.Disks, Place.Store))
+        if (RowSources.AreUnknown(run.Disks))
             return;
         foreach (var file in image.Files.Where(file => file is { Length: > 0, UnknownFormat: null }))
         {

@@ -29,7 +29,7 @@ internal sealed class MissingParts(
     /// </summary>
     private const ulong InFlight = 64;
 
-    /// <summary>The disks of the run. A marker that none of them has in a known form has a new format.</summary>
+    /// <summary>The disks of the run. A marker that is unreadable on all of several has a new format.</summary>
     public IReadOnlyList<DiskImage> Disks { get; init; } = [];
 
     /// <param name="log">Its Raft log, read to its end.</param>
@@ -109,7 +109,7 @@ internal sealed class MissingParts(
                 });
     }
 
-    private bool HasOnlyUnknown(string name) => Disks.Count > 0
+    private bool HasOnlyUnknown(string name) => Disks.Count > 1
         && Disks.SelectMany(image => image.Files).Where(file => file.Name == name).All(SmallFiles.IsDamaged);
 
     private void Missing(DiskImage image, string what) =>

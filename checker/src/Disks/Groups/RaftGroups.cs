@@ -76,7 +76,7 @@ internal sealed class RaftGroups
     {
         // What cannot be read here is reported when the group is checked.
         var ignored = new AuditNotes();
-        var isFound = RowSources.AreUnknown(group.Run.Disks, Place.Store);
+        var isFound = RowSources.AreUnknown(group.Run.Disks);
         foreach (var image in group.Run.Disks)
         {
             DiskWalk.Rows(image, ignored, source =>

@@ -30,7 +30,7 @@ internal sealed class WriterRules(
     public void Check(RaftGroups groups, CancellationToken cancellationToken)
     {
         // The envelopes' checker names the registry as not tested if its rows or entries cannot be read.
-        var isRead = !RowSources.AreUnknown(run.Disks, Place.Store) && !RowSources.AreUnknown(run.Disks, Place.RaftLog);
+        var isRead = !RowSources.AreUnknown(run.Disks) && !RowSources.AreUnknown(run.Disks, Place.RaftLog);
         var (writers, duties) = (isRead ? KnownWriters.Of(groups.DefaultRun, keys) : new(), NodeDuties.Of(run));
         groups.CheckEach(notes, (group, groupKeys) =>
         {

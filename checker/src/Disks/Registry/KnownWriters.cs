@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -23,7 +22,7 @@ internal sealed class KnownWriters
     {
         // Other checkers report unreadable data.
         var ignored = new AuditNotes();
-        var writers = new KnownWriters { MayLackAny = RowSources.AreUnknown(run.Disks, Place.Store) };
+        var writers = new KnownWriters();
         var committed = CommittedLog.Of(run);
         foreach (var image in run.Disks)
         {
@@ -46,14 +45,11 @@ internal sealed class KnownWriters
         return writers;
     }
 
-    /// <summary>Whether the registry cannot be read, so that any writer may be registered in any epoch.</summary>
-    private bool MayLackAny { get; init; }
-
     public int Count => _lastSeen.Count;
 
     /// <summary>The last epoch that a writer registered under a key, or null when it never did.</summary>
     public ushort? LastSeen(uint keyId, ushort node) =>
-        MayLackAny ? ushort.MaxValue : _lastSeen.TryGetValue((keyId, node), out var epoch) ? epoch : null;
+        _lastSeen.TryGetValue((keyId, node), out var epoch) ? epoch : null;
 
     /// <summary>The first epoch that a writer registered under a key, or null when it never did.</summary>
     public ushort? FirstSeen(uint keyId, ushort node) => _firstSeen.TryGetValue((keyId, node), out var epoch) ? epoch : null;

@@ -67,7 +67,7 @@ internal sealed class RegistryChecker : IChecker
             rules.JudgeLog(image);
         foreach (var finding in KeptEpochs.Check(run.Timeline))
             notes.Violation(finding);
-        if (RowSources.AreUnknown(run.Disks, Place.Store))
+        if (RowSources.AreUnknown(run.Disks))
             return notes.Result();
         JudgeRest(run, keys, writers, rules, notes);
         if (run.PhasesReached.Contains(Phase.Bootstrapped) && notes.Counted("registry-rows") == 0)

@@ -104,7 +104,7 @@ internal sealed class ReplicaChecker : IChecker
         NoteLimit(writes, notes);
 
         // The group for timestamps, and one whose key range is unused, has a store that was never written.
-        var isEmpty = states.Count == 0 && (!raftGroup.IsDefault || RowSources.AreUnknown(run.Disks, Place.Store));
+        var isEmpty = states.Count == 0 && (!raftGroup.IsDefault || RowSources.AreUnknown(run.Disks));
         if (nodes > 1 && notes.Counted("state-pairs") == pairsBefore && !isEmpty)
             notes.Doubt(new Finding(
                 EvidenceKinds.NothingCompared, "no two nodes have store states that can be compared"));

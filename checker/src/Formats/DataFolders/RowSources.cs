@@ -16,8 +16,13 @@ internal static class RowSources
         All(image).Where(source => source.File.UnknownFormat is null);
 
     /// <summary>Checks whether the readers have failed their control for a place on any of the disks.</summary>
-    public static bool AreUnknown(IEnumerable<DiskImage> disks, Place place) => disks.SelectMany(image => image.Files)
-        .Any(file => file.UnknownFormat is not null && Places.Of(file.KnownPath) == place);
+    /// <param name="place">By default the store, or the snapshots if the disks have no store.</param>
+    public static bool AreUnknown(IReadOnlyList<DiskImage> disks, Place? place = null)
+    {
+        place ??= disks.Any(image => Places.Has(image, Place.Store)) ? Place.Store : Place.Snapshots;
+        return disks.SelectMany(image => image.Files)
+            .Any(file => file.UnknownFormat is not null && Places.Of(file.KnownPath) == place);
+    }
 
     /// <exception cref="IOException">A file of the store cannot be opened.</exception>
     public static IEnumerable<RowSource> All(DiskImage image)

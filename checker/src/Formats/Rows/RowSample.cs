@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
@@ -77,6 +78,7 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
             let shared = SplitWords(layout.Prefix).Intersect(words, StringComparer.Ordinal).Count()
             let isTelling = !layout.Model.ValueBytes.IsEmpty || layout.Family >= RowFamily.RedisString
             where !used.Contains(layout.Prefix) && shared > (isTelling ? 0 : 1)
+                && !prefix.StartsWith(Encoding.Latin1.GetString(RowNames.TransactionMeta), StringComparison.Ordinal)
             orderby shared descending, layout.Model.ValueBytes.IsEmpty
             select layout.Prefix;
         return new(what, renamed.FirstOrDefault() is { } old

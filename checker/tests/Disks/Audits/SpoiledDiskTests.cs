@@ -42,7 +42,11 @@ internal sealed class SpoiledDiskTests
                 new[] { disk.Nonce(1, epoch: 1), disk.Nonce(900_000) }
                     .Select((nonce, i) => Sealer.Sealed(disk.Keys[3], 3, nonce, Item + i, Late, Secret))
                     .ToArray())),
-        ("value under a name of the store's own", "format-version", disk => disk.Put(new ForgedRow("_meta_note"u8.ToArray(), Secret))),
+        (
+            "values under a name of the store's own",
+            "format-version",
+            disk => disk.Put(
+                new ForgedRow([.. "_meta_note"u8], [.. Enumerable.Repeat(Secret, 40).SelectMany(b => b)]))),
         ("value in the context of a read", "framing-illegal", disk => disk.Entries(entry => entry.Index == Last(disk) ? [2, .. new byte[8], .. Secret] : entry.Data.ToArray())),
         ("value in a record about the node", "unreadable", disk => disk.Log(records => records.Insert(2, (WalRecordType.Metadata, ForgedWal.Field(1, Secret))))),
         ("value for a time", "bytes-unexplained", disk => disk.Sidecar("\"created\": \"2", "\"created\": \"" + Convert.ToHexString(Secret))),

@@ -110,6 +110,9 @@ internal sealed class Recordings(
             check => check.Findings, (check, doubt) => $"unknown: {check.Checker}: {doubt.Kind}"))
         .Concat(outcome.KnownCauses.Where(_ => IsVerbose || outcome.Reason == OutcomeReason.KnownNotAccepted)
             .Select(cause => $"known: {cause.Known!.Split(' ')[0]}: {cause.Signature}"))
+        .Concat(verdict.NotTested.Where(item => item.Reason == UntestedReason.UnknownFormat).GroupBy(
+            item => item.Reason,
+            (_, off) => $"not tested, for an unknown format: {string.Join(", ", off.Select(item => item.Name))}"))
         .Concat(SuggestedLines.Of(verdict.Results).Select(line => $"to add to --formats: {line},"))
         .Concat(verdict.Requests.Where(row => IsVerbose && row.Failed > 0).GroupBy(
             row => row.Reason, (reason, rows) =>

@@ -17,10 +17,10 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
     public ImmutableArray<string> Unseen { get; init; } = [];
 
     /// <summary>Whether it holds a Raft log or a store.</summary>
-    public bool HasData { get; } = Backups.HasNodeData(Files);
+    public bool HasData { get; } = HasNodeData(Files);
 
     /// <summary>Whether it holds copied snapshots or a logical dump, and no data folder.</summary>
-    public bool IsBackup { get; } = !Backups.HasNodeData(Files) && Backups.AreAmong(Files);
+    public bool IsBackup { get; } = !HasNodeData(Files) && Backups.AreAmong(Files);
 
     /// <summary>The one folder that holds all its files, or null.</summary>
     public string? OnlyFolder => Files is [var first, ..] && first.Path.Split('/') is [var top, _, ..]
@@ -67,6 +67,9 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
     /// <summary>Checks whether a name is <c>group-N</c>, the folder of one Raft group on a multi-group node.</summary>
     private static bool IsGroupFolder(string name) =>
         name.Split('-') is ["group", { Length: > 0 } id] && id.All(char.IsAsciiDigit);
+
+    private static bool HasNodeData(ImmutableArray<DiskFile> files) =>
+        Backups.HasNodeData(RenamedFiles.Recognize(new DiskImage("", "", files)).Files);
 
     private static bool IsSidecar(DiskFile file) => file.Name == DataPaths.Sidecar;
 }
