@@ -33,8 +33,8 @@ internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, Blo
         file.TryRead(file.Length - MagicSize, MagicSize, out var magic) && IsMagic(magic);
 
     /// <summary>
-    /// Finds the tables inside a file whose magic number is among the first bytes of a window. The metaindex is a
-    /// table's last block, so its handle tells where the table begins.
+    /// Finds the tables inside a file whose magic number is among the first bytes of a window. A footer names its
+    /// table's last block, which tells where the table begins.
     /// </summary>
     public static List<(long Start, DiskFile Table)> FindTables(
         DiskFile file, ReadOnlySpan<byte> window, int count, long offset)
@@ -44,7 +44,9 @@ internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, Blo
         {
             at += skipped + MagicSize;
             using var head = new RandomAccessFile(Cut(file, 0, offset + at));
-            var size = Read(head) is { IsKnown: true } footer ? footer.MetaIndex.End + footer.Size : long.MaxValue;
+            var size = Read(head) is { IsKnown: true } footer
+                ? Math.Max(footer.MetaIndex.End, footer.Index.End) + footer.Size
+                : long.MaxValue;
             if (size <= head.Length && size < file.Length)
                 tables.Add((head.Length - size, Cut(file, head.Length - size, size)));
         }
