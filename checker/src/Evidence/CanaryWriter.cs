@@ -10,9 +10,6 @@ internal sealed class CanaryWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<Canary> _lines = new(stream, CanaryJson.Write);
 
-    /// <summary>Creates the file, or replaces it.</summary>
-    public static CanaryWriter Create(string path) => new(JsonLinesWriter<Canary>.CreateFile(path));
-
     public void Append(ReadOnlySpan<Canary> canaries) => _lines.Append(canaries);
 
     public void Dispose() => _lines.Dispose();

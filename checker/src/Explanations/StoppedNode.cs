@@ -10,8 +10,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>The events, errors and disk captures related to one crash or refusal of a node.</summary>
 internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
 {
-    public RunEvidence Evidence => evidence;
-
     public string Node => stop.Node!;
 
     public long Time => evidence.TimeOf(stop);

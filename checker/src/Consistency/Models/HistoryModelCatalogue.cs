@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Invariants;
 using Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 using Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 using Elastickv.Jepsen.Checker.Consistency.Linearizability;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 using Elastickv.Jepsen.Checker.Consistency.Services.S3;
@@ -40,12 +41,22 @@ public static class HistoryModelCatalogue
         new LinearizableHistoryModel("queue", "enqueue v, dequeue and drain, first in first out", _ => LinearizableModel.Queue()),
         new LinearizableHistoryModel("unordered-queue",
             "the same as queue, but in any order", _ => LinearizableModel.UnorderedQueue()),
-        new SortedSetModel(),
-        new MessageQueueModel(),
-        new RedisHistoryModel(),
-        new ServiceHistoryModel(ServiceHistory.DynamoModel, "DynamoDB", all => new DynamoSpecification(all)),
-        new ServiceHistoryModel(ServiceHistory.S3Model, "S3", _ => new S3Specification()),
-        new ServiceHistoryModel(ServiceHistory.SqsModel, "SQS", exchanges => new SqsSpecification(exchanges)),
+        new PlainHistoryModel(
+            SortedSetCheck.ModelName,
+            "add [m score], remove m, incr m or [m by], and read of [[m score] …], in full or by a score range "
+                + "(\"5 9\")",
+            request => new SortedSetCheck(request)),
+        new PlainHistoryModel(
+            MessageQueueCheck.ModelName,
+            "send [group m], receive, delete m and drain; each m is unique in its queue, each group is in order",
+            request => new MessageQueueCheck(request)),
+        new PlainHistoryModel(
+            RedisHistory.ModelName,
+            "read, command, multi, script and sequence of [[word … reply] …]: linearizable, with the replies of Redis",
+            request => new RedisCheck(request)),
+        CreateServiceModel(ServiceHistory.DynamoModel, "DynamoDB", all => new DynamoSpecification(all)),
+        CreateServiceModel(ServiceHistory.S3Model, "S3", _ => new S3Specification()),
+        CreateServiceModel(ServiceHistory.SqsModel, "SQS", exchanges => new SqsSpecification(exchanges)),
         new LinearizableHistoryModel("mutex", "acquire and release of a lock", _ => LinearizableModel.Mutex()),
         new TransactionHistoryModel(TransactionModel.ListAppend,
             "txn [[append k v] [r k [v …]]]; each v is unique within its key"),
@@ -106,4 +117,11 @@ public static class HistoryModelCatalogue
     ];
 
     public static IHistoryModel? Find(string name) => All.FirstOrDefault(model => string.Equals(model.Name, name, StringComparison.Ordinal));
+
+    /// <param name="specify">Makes the specification for the requests of one group of keys.</param>
+    private static PlainHistoryModel CreateServiceModel(
+        string name, string service, Func<IReadOnlyList<ServiceExchange>, IServiceSpecification> specify) => new(
+        name,
+        $"read, request and sequence of [[operation request reply] …]: linearizable, with the replies of {service}",
+        request => new ServiceCheck(name, service, specify, request));
 }

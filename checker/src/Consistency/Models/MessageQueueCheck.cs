@@ -14,6 +14,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// </summary>
 internal sealed class MessageQueueCheck(CheckRequest request) : IFileHistoryCheck
 {
+    public const string ModelName = "message-queue";
+
     private readonly CallTable _calls = new();
 
     public void Add(Operation operation) => _calls.Add(operation);
@@ -37,7 +39,7 @@ internal sealed class MessageQueueCheck(CheckRequest request) : IFileHistoryChec
         CallTable calls, Observations observations, SearchLimits limits, CancellationToken cancellationToken)
     {
         var groups = new MessageGroups(calls, observations).Split();
-        var whole = observations.ToResult(MessageQueueModel.ModelName, calls.Count);
+        var whole = observations.ToResult(ModelName, calls.Count);
         var order = new LinearizabilityChecker(LinearizableModel.MessageGroup(), limits, request.Clock) { StopsAtProof = !request.All }.CheckAndExplain(groups, cancellationToken);
         if (order.Looked["reads"] == 0 && order.Verdict != Verdict.Invalid)
             return whole;

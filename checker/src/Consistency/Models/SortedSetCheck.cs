@@ -15,6 +15,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// </summary>
 internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
 {
+    public const string ModelName = "sorted-set";
+
     private readonly EventLog _events = new();
 
     public void Add(Operation operation) => _events.Add(operation);
@@ -31,8 +33,8 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
             seen.NotInModel(call, $"the sorted set model does not support the operation {operation}.");
         }
 
-        var calls = table.Where(call => SortedSetCalls.IsSupported(call)).Select(Normalize)
-            .Where(call => !seen.Unknown.Affects(call.Key)).ToList();
+        var calls = table.Where(call => SortedSetCalls.IsSupported(call) && (call.IsOk || !call.IsRead))
+            .Select(Normalize).Where(call => !seen.Unknown.Affects(call.Key)).ToList();
         var members = calls.Where(call => !SortedSetCalls.IsRead(call))
             .GroupBy(call => (Set: call.Key, Name: call.Value[0].Text!)).ToList();
         var names = members.Select(member => member.Key).ToHashSet();
@@ -56,7 +58,7 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
 
         seen.Reads = reads.Count;
         seen.Count("members", members.Count);
-        var own = seen.ToResult(SortedSetModel.ModelName, table.Count);
+        var own = seen.ToResult(ModelName, table.Count);
         List<CheckResult> results = [.. alone, own, .. wholeFindings.Count > 0 ? [whole] : (CheckResult[])[]];
         var all = own with
         {

@@ -29,7 +29,7 @@ internal sealed class TraceSearchTests
 
     [Test]
     public void A_value_with_a_marker_after_each_group_is_found(
-        [Values(1, 2, 3, 4, 7, 8, 12, 17)] int size, [Values("\u00FF", "\t", "|", "\0\u0001\u0002")] string marker) =>
+        [Values(1, 2, 3, 4, 7, 8, 12, 15)] int size, [Values("\u00FF", "\t", "|", "\0\u0001\u0002")] string marker) =>
         Assert.That(Tell(InGroups(Value, size, marker)), Does.StartWith(Interrupted));
 
     [Test]
@@ -51,7 +51,7 @@ internal sealed class TraceSearchTests
     [TestCase("\u001B{0}")]
     [TestCase("Z{0}")]
     [TestCase("\u0001\u0002")]
-    [TestCase("&#{1};")]
+    [TestCase("_x{1:X4}_")]
     public void A_value_with_escaped_bytes_is_found(string escape)
     {
         int[] places = [3, 9, 10, 21, 26, 39];
