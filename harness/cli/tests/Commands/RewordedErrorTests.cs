@@ -44,8 +44,8 @@ internal sealed class RewordedErrorTests : IDisposable
         var run = Path.Combine(_folder, "store/latest");
         var history = Path.Combine(run, "history.jsonl");
         var events = (await File.ReadAllLinesAsync(history)).Select(line => JsonNode.Parse(line)!).ToList();
-        var answered = events.Where(line => $"{line["type"]} {line["f"]}" == "ok read").SkipLast(200).ToList();
-        foreach (var read in answered.Where((_, at) => at % 5 == 4).Take(reads))
+        var answered = events.Where(line => $"{line["type"]} {line["f"]}" == "ok read").SkipLast(15).ToList();
+        foreach (var read in answered.Where((_, at) => at % 2 == 1).Take(reads))
             (read["type"], read["value"], read["error"]) = ("fail", null, "ERR no primary is available (term 7)");
         await File.WriteAllLinesAsync(history, events.Select(line => line.ToJsonString()));
         return run;
