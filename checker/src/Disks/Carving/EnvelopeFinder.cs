@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
@@ -37,6 +38,7 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
     private readonly List<Match> _matches = [];
     private byte[] _plain = [], _scratch = [], _bound = [];
     private LengthField _likely;
+    private int _rightGuesses;
 
     /// <summary>Every envelope, and the rare bytes that only look like a header.</summary>
     public List<CarvedEnvelope> Found { get; } = [];
@@ -55,7 +57,6 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
             last = last == Lead ? last : at;
             foreach (var known in _keys[ReadKeyId(bytes)])
             {
-                Decrypt(known, bytes);
                 var isRow = OpensAsRow(known, bytes, value[Math.Max(0, at - Lead)..at], key);
                 if (!isRow && !OpensAsEntry(known, bytes))
                     continue;
@@ -149,7 +150,6 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
         var (keys, guessed) = (_keys[ReadKeyId(bytes)], 0);
         foreach (var key in keys)
         {
-            Decrypt(key, bytes);
             foreach (var (length, lead, field) in _frames)
             {
                 if (length > bytes.Length)
@@ -187,12 +187,13 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
     }
 
     /// <summary>Decrypts in counter mode, which is the same as encrypting again.</summary>
-    private void Decrypt(KnownKey key, ReadOnlySpan<byte> bytes)
+    private Span<byte> Decrypt(KnownKey key, ReadOnlySpan<byte> bytes)
     {
         Span<byte> ignored = stackalloc byte[Envelope.TagSize];
         var body = bytes[Envelope.CiphertextOffset..];
         var plain = Reserve(ref _plain, body.Length);
         key.Cipher.Encrypt(bytes.Slice(Envelope.PrefixSize, Nonce.Size), body, plain, ignored);
+        return plain;
     }
 
     private bool OpensAsRow(KnownKey key, ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> header, ReadOnlySpan<byte> name)
@@ -207,14 +208,34 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
     private bool OpensAsEntry(KnownKey key, ReadOnlySpan<byte> bytes) =>
         Opens(key, bytes, [AssociatedData.RaftPurpose, bytes[0], .. bytes[2..Envelope.PrefixSize]]);
 
-    /// <summary>Seals the plaintext again and compares the tags, since a failed decryption throws slowly.</summary>
+    /// <summary>
+    /// Decrypts an envelope if its tag is valid. A failed decryption throws, which is slow. So while guesses fail, the
+    /// plaintext is sealed again and the tags are compared.
+    /// </summary>
     private bool Opens(KnownKey key, ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> bound)
     {
-        Span<byte> tag = stackalloc byte[Envelope.TagSize];
-        var plain = _plain.AsSpan(0, bytes.Length - Envelope.Overhead);
+        const int Trusted = 32;
         var nonce = bytes.Slice(Envelope.PrefixSize, Nonce.Size);
-        key.Cipher.Encrypt(nonce, plain, Reserve(ref _scratch, plain.Length), tag, bound);
-        return bytes.EndsWith(tag);
+        var body = bytes[Envelope.CiphertextOffset..^Envelope.TagSize];
+        if (_rightGuesses < Trusted)
+        {
+            Span<byte> tag = stackalloc byte[Envelope.TagSize];
+            var plain = Decrypt(key, bytes[..^Envelope.TagSize]);
+            key.Cipher.Encrypt(nonce, plain, Reserve(ref _scratch, body.Length), tag, bound);
+            _rightGuesses = bytes.EndsWith(tag) ? _rightGuesses + 1 : 0;
+            return _rightGuesses > 0;
+        }
+
+        try
+        {
+            key.Cipher.Decrypt(nonce, body, bytes[^Envelope.TagSize..], Reserve(ref _plain, body.Length), bound);
+            return true;
+        }
+        catch (AuthenticationTagMismatchException)
+        {
+            _rightGuesses = 0;
+            return false;
+        }
     }
 
     /// <param name="length">The envelope's length, or 0 if that is unknown.</param>
@@ -222,10 +243,8 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
     private void Add(
         KnownKey key, ReadOnlySpan<byte> bytes, int length, long offset, bool? opensAsRow, ReadOnlySpan<byte> name)
     {
-        if (opensAsRow is null)
-            Decrypt(key, bytes);
         var body = bytes[Envelope.CiphertextOffset..];
-        var plain = _plain.AsSpan(0, body.Length - (opensAsRow is null ? 0 : Envelope.TagSize));
+        var plain = opensAsRow is null ? Decrypt(key, bytes) : _plain.AsSpan(0, body.Length - Envelope.TagSize);
         var isCompressed = (bytes[1] & Envelope.Compressed) != 0;
         var tag = length == 0 ? 0 : BinaryPrimitives.ReadUInt128BigEndian(bytes[(length - Envelope.TagSize)..]);
         Found.Add(new CarvedEnvelope(offset, key, Nonce.Parse(bytes[Envelope.PrefixSize..]))

@@ -159,6 +159,10 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
             var before = finder.Found.Count;
             var done = finder.Search(window, from, isLast, Locate(start, origin), step: _depth == 0 ? 1 : 0);
             raw.AddRange(Enumerable.Range(before, finder.Found.Count - before));
+
+            // Doubling the list again and again would take three times its memory.
+            if (origin == 0 && done > WindowSize / 2)
+                finder.Found.EnsureCapacity((int)Math.Min(1 << 22, before + (raw.Count * end / done * 1.05)));
             if (done > from)
                 SearchInside(file, window[from..], done - from, origin + from, start);
             ArrayPool<byte>.Shared.Return(buffer);

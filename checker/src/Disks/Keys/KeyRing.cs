@@ -63,22 +63,6 @@ internal sealed class KeyRing : IDisposable
         return false;
     }
 
-    /// <summary>The key that authenticates an envelope. Two clusters may use one id for different keys.</summary>
-    internal KnownKey? FindOpening(Envelope envelope, ReadOnlySpan<byte> aad)
-    {
-        if (!envelope.HasStorageVersion || Find(envelope.KeyId) is not { } first)
-            return null;
-        if (TryOne(first, envelope, aad, out _))
-            return first;
-        foreach (var key in _others)
-        {
-            if (key.Id == first.Id && TryOne(key, envelope, aad, out _))
-                return key;
-        }
-
-        return null;
-    }
-
     private bool TryOne(KnownKey key, Envelope envelope, ReadOnlySpan<byte> aad, out ReadOnlySpan<byte> plaintext)
     {
         var ciphertext = envelope.Ciphertext;

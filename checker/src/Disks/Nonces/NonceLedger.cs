@@ -23,6 +23,8 @@ internal sealed class NonceLedger
     /// <param name="most">How many nonces are kept.</param>
     public NonceLedger(IReadOnlyList<CarvedFile> files, int most = MaximumNonces)
     {
+        _first.EnsureCapacity(Math.Min(most, files.Select(file => file.Envelopes.Length).DefaultIfEmpty().Max()));
+
         // An envelope that opens is the best witness, so those come first.
         foreach (var use in files.SelectMany(NonceUse.In).Where(use => use.Envelope.IsOpened))
             Add(use, most);
