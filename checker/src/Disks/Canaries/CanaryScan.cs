@@ -29,7 +29,7 @@ internal sealed class CanaryScan
         _index = shared.Index;
         _parts = new PartSearch(values, value => Markers.Markers[value] is { IsControl: false, IsQuoted: false });
         _numbers = new KeyNumbers(Markers.Markers);
-        _traces = new TraceSearch(Markers.Markers, _parts, _index, VisibleText.Texts(run));
+        _traces = new TraceSearch(Markers.Markers, _parts, VisibleText.Texts(run));
         Rewritten = new RewrittenCaptures(run);
         var visible = VisibleText.Find(_index, Markers.Markers.Length, run).Or(shared.Ambiguous);
         Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible)

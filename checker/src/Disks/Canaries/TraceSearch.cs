@@ -11,54 +11,56 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// </summary>
 internal sealed class TraceSearch
 {
-    /// <summary>The most values whose digests are searched for. Of more, an even sample is taken.</summary>
-    private const int MostDigested = 1 << 17;
+    /// <summary>
+    /// The most values to search for, which keeps the indexes in a processor's cache. Of more, an even sample is taken,
+    /// since a format that leaves such traces leaves them of many values.
+    /// </summary>
+    private const int MostInterrupted = 1 << 13, MostDigested = 1 << 15;
 
-    private readonly InterruptedIndex? _interrupted;
+    private readonly InterruptedIndex _interrupted;
     private readonly DigestIndex _digests;
-    private readonly ImmutableArray<Marker> _markers;
 
     /// <summary>The traces that a client has put into a key itself.</summary>
     private readonly HashSet<(int Value, string? Trace)> _visible = [];
 
     /// <param name="parts">The search for fragments of the same markers.</param>
-    /// <param name="index">The search for the whole markers.</param>
     /// <param name="visible">The text that is never encrypted.</param>
-    public TraceSearch(
-        ImmutableArray<Marker> markers, PartSearch parts, NeedleIndex index, IEnumerable<byte[]> visible)
+    public TraceSearch(ImmutableArray<Marker> markers, PartSearch parts, IEnumerable<byte[]> visible)
     {
-        _markers = markers;
-        if (parts.Members.Where(IsValue).ToList() is { Count: > 0 } members)
-            _interrupted = new InterruptedIndex(parts.Values, members, parts, index);
+        _interrupted = new InterruptedIndex(parts, Sample(parts.Members.Where(IsValue), MostInterrupted));
 
         // An SQS message's deduplication id is its SHA-256 by design, and a conditional value may be a message.
-        var values = Enumerable.Range(0, markers.Length)
-            .Where(IsValue)
-            .Where(one => markers[one].Canary!.Type is not (CanaryType.Message or CanaryType.Conditional))
-            .ToList();
-        var step = (values.Count / MostDigested) + 1;
-        _digests = new DigestIndex(2 * ((values.Count / step) + 1));
-        for (var at = 0; at < values.Count; at += step)
+        var values = Sample(
+            Enumerable.Range(0, markers.Length).Where(IsValue)
+                .Where(one => markers[one].Canary!.Type is not (CanaryType.Message or CanaryType.Conditional)),
+            MostDigested);
+        _digests = new DigestIndex(2 * values.Count);
+        foreach (var value in values)
         {
-            var (value, canary) = (values[at], markers[values[at]].Canary!);
-            _digests.Add(value, canary.Value.Span, "the SHA-256 of");
-            if (!CanaryType.IsPart(canary.Type))
-                _digests.Add(value, StringValue.Encode(canary.Value.Span), "the SHA-256 of the stored form of");
+            _digests.Add(value, markers[value].Value.Span, "the SHA-256 of");
+            if (!CanaryType.IsPart(markers[value].Canary!.Type))
+                _digests.Add(value, StringValue.Encode(markers[value].Value.Span), "the SHA-256 of the stored form of");
         }
 
         var found = new List<PartMatch>();
         foreach (var text in visible)
             Search(text, found);
         _visible.UnionWith(found.Select(match => (match.Value, match.Trace)));
+
+        bool IsValue(int marker) => markers[marker] is { Canary: not null, Spelling: null };
     }
 
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> found)
     {
-        _interrupted?.Search(text, found);
+        _interrupted.Search(text, found);
         _digests.Search(text, found);
-        if (found.Count > 0)
-            found.RemoveAll(match => !IsValue(match.Value) || _visible.Contains((match.Value, match.Trace)));
+        if (_visible.Count > 0)
+            found.RemoveAll(match => _visible.Contains((match.Value, match.Trace)));
     }
 
-    private bool IsValue(int marker) => _markers[marker] is { Canary: not null, Spelling: null };
+    private static List<int> Sample(IEnumerable<int> values, int most)
+    {
+        long count = values.Count();
+        return [.. values.Where((_, at) => (long)at * most % count < most)];
+    }
 }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
@@ -16,19 +17,16 @@ internal sealed class DigestIndex(int capacity)
     /// <summary>The length of a raw match that rules out chance. A shorter one needs a second match.</summary>
     private const int Certain = 12;
 
-    /// <summary>The longest word to decode here. The scan's decoders take every longer one.</summary>
-    private const int LongestWord = 128;
+    /// <summary>The longest base32 or base64 word to decode here. The scan's decoders take longer ones.</summary>
+    private const int LongestWord = 63;
 
     private const string Capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ", Small = "abcdefghijklmnopqrstuvwxyz";
 
     private static readonly LetterSet WordLetters = new(Alphabets.Word);
-
-    private static readonly (int Bits, int[] Digits)[] Encodings =
-    [
-        (4, NumberDigits("0123456789abcdef", "0123456789ABCDEF")),
-        (5, NumberDigits($"{Capitals}234567", $"{Small}234567")),
-        (6, NumberDigits($"{Capitals}{Small}0123456789+/", $"{Capitals}{Small}0123456789-_")),
-    ];
+    private static readonly int[] Hex = NumberDigits("0123456789abcdef", "0123456789ABCDEF");
+    private static readonly int[] Base32 = NumberDigits($"{Capitals}234567", $"{Small}234567");
+    private static readonly int[] Base64 =
+        NumberDigits($"{Capitals}{Small}0123456789+/", $"{Capitals}{Small}0123456789-_");
 
     private readonly byte[] _prefixes = new byte[capacity * Certain];
     private readonly List<(int Value, string Trace)> _sources = new(capacity);
@@ -46,6 +44,7 @@ internal sealed class DigestIndex(int capacity)
         _sources.Add((value, trace));
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {
         var before = matches.Count;
@@ -54,14 +53,28 @@ internal sealed class DigestIndex(int capacity)
             matches.RemoveAt(before);
         for (var word = new RunWalk(text, WordLetters, (Shortest * 8 + 5) / 6); word.Next();)
         {
-            foreach (var (bits, digits) in word.End - word.Start <= LongestWord ? Encodings : [])
-                SearchWord(text[..word.End], word.Start, bits, digits, matches);
+            if (word.End - word.Start > LongestWord)
+            {
+                for (var hex = new RunWalk(text[word.Start..word.End], Alphabets.HexLetters, 2 * Shortest); hex.Next();)
+                    SearchDigits(text, word.Start + hex.Start, 4, Hex, matches);
+                continue;
+            }
+
+            // A digest begins a word, or follows a separator such as the one in sha256-.
+            for (var start = word.Start; start < word.End; start++)
+            {
+                if (start > word.Start && char.IsAsciiLetterOrDigit((char)text[start - 1]))
+                    continue;
+                SearchDigits(text, start, 4, Hex, matches);
+                SearchDigits(text, start, 5, Base32, matches);
+                SearchDigits(text, start, 6, Base64, matches);
+            }
         }
     }
 
     private static int[] NumberDigits(string alphabet, string variant) =>
     [
-        .. Enumerable.Range(0, 128).Select(code => (char)code).Select(letter => Math.Max(
+        .. Enumerable.Range(0, 256).Select(code => (char)code).Select(letter => Math.Max(
             alphabet.IndexOf(letter, StringComparison.Ordinal), variant.IndexOf(letter, StringComparison.Ordinal))),
     ];
 
@@ -81,23 +94,22 @@ internal sealed class DigestIndex(int capacity)
         }
     }
 
-    /// <summary>Looks up the eight bytes that begin at each character of the word that ends a text.</summary>
-    private void SearchWord(ReadOnlySpan<byte> text, int start, int bits, int[] digits, List<PartMatch> matches)
+    /// <summary>Looks up the eight bytes that the digits from a position spell, each with some bits.</summary>
+    private void SearchDigits(ReadOnlySpan<byte> text, int start, int bits, int[] digits, List<PartMatch> matches)
     {
-        var needed = ((Shortest * 8) + bits - 1) / bits;
-        var window = UInt128.Zero;
-        Span<byte> prefix = stackalloc byte[Shortest];
-        for (var (position, count) = (start, 0); position < text.Length; position++)
+        var (number, left) = (0UL, Shortest * 8);
+        for (var position = start; left > 0; (position, left) = (position + 1, left - bits))
         {
-            var digit = digits[text[position]];
-            (window, count) = ((window << bits) | (byte)digit, digit < 0 ? 0 : count + 1);
-            if (count < needed)
-                continue;
-            BinaryPrimitives.WriteUInt64BigEndian(prefix, (ulong)(window >> ((needed * bits) - (Shortest * 8))));
-            var before = matches.Count;
-            SearchRaw(prefix, matches);
-            if (matches.Count > before)
-                matches[^1] = matches[^1] with { Position = position + 1 - needed };
+            if (position == text.Length || digits[text[position]] is not (>= 0 and var digit))
+                return;
+            number |= left >= bits ? (ulong)digit << (left - bits) : (ulong)digit >> (bits - left);
         }
+
+        Span<byte> prefix = stackalloc byte[Shortest];
+        BinaryPrimitives.WriteUInt64BigEndian(prefix, number);
+        var before = matches.Count;
+        SearchRaw(prefix, matches);
+        if (matches.Count > before)
+            matches[^1] = matches[^1] with { Position = start };
     }
 }

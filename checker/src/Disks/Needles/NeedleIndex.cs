@@ -54,8 +54,6 @@ internal sealed class NeedleIndex
     /// <summary>Returns a needle's byte offset within the value that it was cut from.</summary>
     public int Offset(int needle) => _needles[needle].Offset;
 
-    public int Length(int needle) => _needles[needle].Bytes.Length;
-
     /// <summary>Searches for both the binary and the text patterns.</summary>
     public void Search(ReadOnlySpan<byte> text, List<Match> matches)
     {
@@ -88,6 +86,8 @@ internal sealed class NeedleIndex
         else
             AddStrides(_others, members);
     }
+
+    private int Length(int needle) => _needles[needle].Bytes.Length;
 
     private bool IsText(int needle) => !_needles[needle].Bytes.Span.ContainsAnyExcept(Alphabets.PlainText);
 }

@@ -129,6 +129,17 @@ internal sealed class TraceSearchTests
         Assert.That(Scans.Of([.. others, .. Scans.Noise(1 << 18, seed: -9999)], written), Is.Empty);
     }
 
+    [Test]
+    public void Of_many_values_a_sample_is_searched_for()
+    {
+        byte[][] values = [.. Enumerable.Range(0, 9000).Select(Canary)];
+        byte[] content = [.. values[^20..].SelectMany(value => InGroups(value, 8, "\u00FF"))];
+
+        var leaks = Scans.Of(content, [.. values.Select(value => Scans.Written(value))]);
+
+        Assert.That(leaks, Has.Count.InRange(15, 19));
+    }
+
     private static string? Tell(byte[] content, byte[]? value = null) => Scans
         .Of([.. Scans.Noise(99), 0, .. content, 0, .. Scans.Noise(40)], Scans.Written(value ?? Value))
         .SingleOrDefault().Message;
