@@ -19,7 +19,7 @@ internal sealed class FileClaims(AuditNotes notes)
         foreach (var folder in image.Files.Where(file => file.KnownPath == file.Path).Select(ListedPaths.StoreOf)
             .OfType<string>().Distinct(StringComparer.Ordinal))
         {
-            if (ListedPaths.Find(Topic.Store, folder) is null && ListedPaths.Generalize(folder) is { } name
+            if (ListedPaths.Find(Topic.Store, folder) is null && ListedPaths.Generalize(image, folder) is { } name
                 && FolderMarks.HasAny(image))
                 notes.SwitchOff(BlindChecks.KnownFiles, new($"the store {name}", new(Topic.Store, [name])));
         }
@@ -35,7 +35,7 @@ internal sealed class FileClaims(AuditNotes notes)
         var disk = (image.QualifiedNode, image.Label, Places.GroupOf(path));
         if (ListedPaths.Find(Topic.File, path) is not { } line)
         {
-            if (ListedPaths.Generalize(path) is not { } name || !FolderMarks.HasAny(image))
+            if (ListedPaths.Generalize(image, path) is not { } name || !FolderMarks.HasAny(image))
                 return false;
             _unlisted.TryAdd(name, new());
             unlisted = _unlisted[name].Add(disk, path, file.Length);

@@ -27,6 +27,8 @@ internal sealed class ReplicaChecker : IChecker
         var notes = new AuditNotes(Name, run.ListsAllFindings);
         var written = WrittenValues.In(run);
         new RaftGroups(run).CheckEach(notes, (group, keys) => Compare(group, keys, written, notes, cancellationToken));
+        if (RowSources.AreUnknown(run.Disks, Place.Store))
+            SealedValues.Check(run, written, notes, cancellationToken);
         return notes.Result();
     }
 

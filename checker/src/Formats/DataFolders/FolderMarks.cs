@@ -20,6 +20,7 @@ internal static class FolderMarks
 
     /// <summary>Checks whether an image has unknown files, which may be missing ones under new names.</summary>
     public static bool HasOtherNames(DiskImage image) => image.Files.Any(file =>
-        Places.Of(file.KnownPath) is Place.Other or Place.Snapshots && ListedPaths.Generalize(file.Path) is not null
-        && ListedPaths.Find(Topic.File, file.KnownPath) is not { Place: null });
+        Places.Of(file.KnownPath) is Place.Other or Place.Snapshots
+        && ListedPaths.Find(Topic.File, file.KnownPath) is not { Place: null }
+        && ListedPaths.Generalize(image, file.Path) is not null);
 }

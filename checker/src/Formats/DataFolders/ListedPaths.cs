@@ -28,8 +28,15 @@ internal static partial class ListedPaths
     /// Converts a captured path to a wildcard pattern that is the same for every node and run. Returns null outside the
     /// node's own folders.
     /// </summary>
-    public static string? Generalize(string path) =>
-        OwnFolder().Match(path) is { Success: true } folder ? Numbers().Replace(path[folder.Length..], "*") : null;
+    public static string? Generalize(DiskImage image, string path)
+    {
+        // The copy of an audit has any name, so its folder is the one that holds the log's.
+        var length = OwnFolder().Match(path) is { Success: true } folder ? folder.Length : image.Files
+            .Where(file => Places.Of(path) != Place.NodeLog && Places.Of(file.KnownPath) == Place.RaftLog)
+            .Select(file => file.Path[..(FolderOf(file).LastIndexOf('/') + 1)])
+            .FirstOrDefault(root => path.StartsWith(root, StringComparison.Ordinal))?.Length;
+        return length is { } start ? Numbers().Replace(path[start..], "*") : null;
+    }
 
     [GeneratedRegex(
         "^(data/(n[0-9][^/]*/)?(group-[0-9]+/)?|(?=encryption/))",

@@ -49,6 +49,28 @@ internal sealed class FormatControlTests
         Assert.That(Audit(_cluster.Run()).Kinds, Does.Contain("envelope-broken"));
     }
 
+    [TestCase(false, "")]
+    [TestCase(true, "lost-value")]
+    public void A_store_that_skipped_a_write_is_found_under_keys_of_another_encoding(bool isSkipped, string kinds)
+    {
+        // The write at 325 goes to the key of the write at 225.
+        var at = _cluster.Canaries.FindIndex(canary => canary.Key == "k0325");
+        _cluster.Canaries[at] = _cluster.Canaries[at] with { Key = "k0225" };
+        var skipped = _cluster["n2"].Row("k0325");
+        Recode();
+        foreach (var node in _cluster.Nodes)
+        {
+            var rows = node.Snapshots[ForgedCluster.LastSnapshot].Where(row => !isSkipped || row != skipped);
+            node.Extra[$"data/{node.Name}/fsm.db/000002.log"] =
+                new ForgedPebbleLog(2).Batch(10, [.. rows.Select(row => (row.Key, row.Value))]).ToArray();
+        }
+
+        var (found, off) = Audit(_cluster.Run());
+
+        Assert.That(found, Is.EqualTo(kinds));
+        Assert.That(off, Does.Contain(BlindChecks.Replicas));
+    }
+
     [Test]
     public void A_wrong_aad_in_every_row_is_no_unknown_format()
     {
