@@ -36,8 +36,8 @@ internal static class DiskDamage
     public static (DiskImage Image, int Places) Apply(DiskImage image, Place place, DamageKind kind)
     {
         var places = 0;
-        image = SqliteCheckpoints.Checkpoint(image);
-        var files = image.Files.Select(file => Places.Of(file.Path) == place ? Damage(file) : file).ToList();
+        image = SqliteCheckpoints.Checkpoint(RenamedFiles.Recognize(image));
+        var files = image.Files.Select(file => Places.Of(file.KnownPath) == place ? Damage(file) : file).ToList();
         return (image with { Files = [.. files] }, places);
 
         DiskFile Damage(DiskFile file)

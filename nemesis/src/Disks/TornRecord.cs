@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 using Google.Protobuf;
@@ -20,6 +21,7 @@ internal static class TornRecord
     /// </summary>
     public static DiskImage? Append(DiskImage image)
     {
+        image = RenamedFiles.Recognize(image);
         var log = new WalLog(image);
         if (log.Entries().LastOrDefault() is not { } last || log.Stops[^1] is not (var file, { Reason: WalStopReason.Preallocated or WalStopReason.EndOfFile } stop))
             return null;

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 
@@ -25,7 +26,7 @@ internal static class Coordinators
     private static async Task<int> PauseIfPreparedAsync(INode node, string label, CancellationToken stop)
     {
         await node.PauseAsync(stop);
-        var locks = PreparedTransactions.CountLocks(await node.CaptureAsync(label, stop));
+        var locks = PreparedTransactions.CountLocks(RenamedFiles.Recognize(await node.CaptureAsync(label, stop)));
         await node.DiscardCaptureAsync(label, CancellationToken.None);
         if (locks == 0)
             await node.ResumeAsync(stop);

@@ -87,7 +87,8 @@ internal sealed record EditRows : SpoiltDiskFault
         var (scene, _, target, stop) = prober;
         await WriteAsync(prober);
         await scene.Keeper.TakeDownAsync(target, grace: null, stop);
-        var image = SqliteCheckpoints.Checkpoint(await target.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", stop));
+        var image = await target.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", stop);
+        image = SqliteCheckpoints.Checkpoint(RenamedFiles.Recognize(image));
         var edits = PlanEdits(image);
         if (edits.Count < RowEdit.All.Length)
             throw new TimeoutException($"the rows to edit were not found in the store of {target.Id}");

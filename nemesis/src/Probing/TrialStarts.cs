@@ -78,7 +78,7 @@ internal sealed record TrialStarts : ProbeFault
             await ForgeFieldsAsync();
             var twin = CollidingIds.Find(prober.Scene.Cluster.Nodes.First(node => node != prober.Target).Id);
             await TryAsync(Probes.CollidingStart, new StartChange { Id = twin });
-            if (DiskEdits.SetSnapshotVersion(backup, '9') is { } edited)
+            if (DiskEdits.SetSnapshotVersion(RenamedFiles.Recognize(backup), '9') is { } edited)
                 await TryAsync(Probes.UnknownHeader, new StartChange(), edited);
             else
                 prober.RecordUnsupported(Probes.UnknownHeader, "the node's snapshots have no EKVTHLC header");

@@ -25,5 +25,17 @@ internal sealed class TornRecordTests
     public void A_log_that_is_empty_or_torn_already_is_left_alone() =>
         Assert.That(new[] { Image([]), TornRecord.Append(Image(Log))! }.Select(TornRecord.Append), Is.All.Null);
 
+    [Test]
+    public void A_log_is_torn_in_a_folder_of_any_name()
+    {
+        const string Path = "data/n1/journal/0000000000000000-0000000000000000.wal";
+        byte[] segment = [.. Convert.FromHexString("04000000000000840804100000000000"), .. Log];
+
+        var torn = TornRecord.Append(new DiskImage("n1", "x", [DiskFile.Of(Path, segment)]))!;
+
+        Assert.That(torn.Files.Single().Path, Is.EqualTo(Path));
+        Assert.That(torn.Files.Single().Length, Is.GreaterThan(segment.Length));
+    }
+
     private static DiskImage Image(byte[] segment) => new("n1", "x", [new DiskFile("data/n1/wal/0.wal", segment.Length, () => new MemoryStream(segment))]);
 }
