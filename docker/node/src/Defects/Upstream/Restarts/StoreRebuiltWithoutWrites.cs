@@ -32,7 +32,7 @@ internal sealed class StoreRebuiltWithoutWrites() : Plantable("U-24")
 
         LoopFilters Watch(LoopContext context)
         {
-            var lostUntil = isMissing && context.Rows.AppliedIndex == 0 ? context.Core.Commit : 0;
+            var lostUntil = isMissing && context.Rows.AppliedIndex == 0 ? context.Core.LastIndex : 0;
             return new LoopFilters
             {
                 Batch = ready =>
