@@ -91,9 +91,9 @@ internal sealed class InterruptedIndex
     private static (int Inserted, int Escaped)? FindGap(
         ReadOnlySpan<byte> text, int position, ReadOnlySpan<byte> value, int offset, int step)
     {
-        for (var inserted = 1; inserted <= LongestGap && (uint)offset < (uint)value.Length; inserted++)
+        for (var inserted = 0; inserted <= LongestGap && (uint)offset < (uint)value.Length; inserted++)
         {
-            for (var escaped = 0; escaped <= Math.Min(MostEscaped, inserted); escaped++)
+            for (var escaped = 0; escaped <= MostEscaped; escaped++)
             {
                 var (next, own) = (position + (inserted * step), offset + (escaped * step));
                 if (AreEqual(text, next, value, own) && AreEqual(text, next + step, value, own + step))
