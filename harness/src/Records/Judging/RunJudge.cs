@@ -48,7 +48,7 @@ internal static class RunJudge
         var verdict = RunFormats.Choose(run.Folder.Root)
             .Apply(() => Evaluate(run, workload, FormatControl.Apply(record), [.. parts], cancellationToken));
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
-        WriteReports(run, verdict);
+        WriteReports(run with { Confirmations = Confirmations.Read(run.Folder.Confirmations) }, verdict);
         foreach (var result in verdict.Results)
         {
             if (result.Explanation?.Svg is { } picture)
@@ -91,11 +91,16 @@ internal static class RunJudge
             Workloads = parts.Count > 0 ? [.. parts] : [new(run.Plan.Settings.Workload, run.History)],
         };
         var (trusting, earned) = (Explain(run.KnownIssues), run.KnownIssues);
-        var verdict = trusting;
+        var (verdict, known, scenario) = (trusting, run.Confirmations, run.Plan.Scenario?.Name);
 
         // Another entry may take what an unconfirmed one has left.
-        while (run.Confirmations.ListUnearned(verdict, earned, run.Plan.Scenario?.Name) is [_, ..] unearned)
-            verdict = Explain(earned = earned.RemoveRange(unearned));
+        while (known.ListUnearned(verdict, earned, scenario) is [_, ..] wanted)
+        {
+            known = wanted.Aggregate(known, (earlier, issue) => run.Confirm?.Invoke(issue) ?? earlier);
+            if (known.ListUnearned(verdict, earned, scenario) is [_, ..] unearned)
+                verdict = Explain(earned = earned.RemoveRange(unearned));
+        }
+
         var withheld = run.KnownIssues.RemoveRange(earned);
         verdict = verdict with
         {

@@ -49,6 +49,9 @@ internal sealed record StoredRun
     /// <summary>Which of the known issues the build had shown when the run was first checked.</summary>
     internal Confirmations Confirmations { get; init; } = Confirmations.None;
 
+    /// <summary>Tries a bug that is about to excuse something, and stores the result; null without a node.</summary>
+    internal Func<KnownIssue, Confirmations>? Confirm { get; init; }
+
     /// <summary>All listed issues in order, including fixed ones; empty if unavailable.</summary>
     internal ImmutableArray<KnownIssue> ListedIssues { get; init; } = [];
 

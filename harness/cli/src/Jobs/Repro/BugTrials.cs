@@ -123,7 +123,6 @@ internal sealed class BugTrials : IBugTrials
             if (known[issue] is Standing.Shown or Standing.NoReproduction || _asked.ContainsKey(issue.Id))
                 return known;
             Print($"a finding resembles {issue.Id}, so its reproduction is tried");
-            await using var progress = Heartbeat.Start($"trying {issue.Id}", Console.Error);
             using var place = queue is null ? OpenQueue(Timeout.InfiniteTimeSpan, stop) : null;
             var result = await DecideAsync(issue, isQuick: false, queue ?? place!, stop);
             _asked[issue.Id] = true;
@@ -189,12 +188,13 @@ internal sealed class BugTrials : IBugTrials
             return;
         var (known, files) = (await ReadAsync(stop), new ReproFiles(_build.KnownIssues));
 
-        // Of the entries that avoid the same, one is enough.
+        // Of the entries that avoid the same, one is enough. The longest lives begin first.
         var groups = (
             from issue in chosen
             orderby files.FindRequests(issue)?.Rounds ?? int.MaxValue
             group issue by Avoids(issue) ? JsonSerializer.Serialize(issue.Avoid) : issue.Id into same
             where !same.Any(known.Confirms) && same.Any(issue => known[issue] == Standing.Untried)
+            orderby files.FindRequests(same.First()) is { IsAdmin: true } life ? life.Rounds : 0 descending
             select same.Where(issue => known[issue] == Standing.Untried).ToList()).ToList();
         if (groups is [])
             return;

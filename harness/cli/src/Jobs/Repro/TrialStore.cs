@@ -51,9 +51,14 @@ internal sealed class TrialStore(string? path, ReproFiles files)
     public async Task<ReproResult> TryAsync(Reproducer build, KnownIssue issue, bool isQuick, CancellationToken stop)
     {
         var began = build.Queue.Time.GetTimestamp();
-        var isPart = isQuick && issue.HasShortestLives && files.FindRequests(issue) is not null;
+        var file = isQuick ? files.FindRequests(issue) : null;
+        var isPart = file is not null && issue.HasShortestLives;
         var tried = isPart ? issue with { Lives = [.. issue.Lives.Select(one => one with { Shortest = [] })] } : issue;
-        var result = await ShortageWatch.GuardAsync(end => build.ProvokeAsync(tried, end), stop);
+        var result = await ShortageWatch.GuardAsync(
+            end => file is { IsAdmin: true } && build.Template.Subject.Driver == RunSubject.ProcessDriver
+                ? RepeatLifeAsync(build with { Repeat = 1 }, tried, file.Rounds, end)
+                : build.ProvokeAsync(tried, end),
+            stop);
         if (issue.CanBeReproduced && (result.Verdict != Verdict.Unknown || !build.Queue.WasBehindSince(began)))
             Add(issue, result, isWhole: !isPart && build.Repeat is null);
         return result;
@@ -73,6 +78,15 @@ internal sealed class TrialStore(string? path, ReproFiles files)
 
     /// <summary>Returns a reproducer whose results are stored.</summary>
     public IReproducer Wrap(Reproducer build) => new Storing(this, build);
+
+    /// <summary>A life mostly waits, so if its first round misses the bug, the others run side by side.</summary>
+    private static async Task<ReproResult> RepeatLifeAsync(
+        Reproducer once, KnownIssue issue, int rounds, CancellationToken stop)
+    {
+        var first = await once.ProvokeAsync(issue, stop);
+        var others = Enumerable.Range(0, first.ShowsBug ? 0 : rounds - 1).Select(_ => once.ProvokeAsync(issue, stop));
+        return (await Task.WhenAll(others)).Aggregate(first, (worst, next) => worst.Then(next));
+    }
 
     private List<Trial> List(KnownIssue issue)
     {

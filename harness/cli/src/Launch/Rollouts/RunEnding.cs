@@ -54,7 +54,8 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             return ReadKeptVerdict(stored.Tested);
         var previous = PreviousResult.Read(folder);
         output.WriteLine("judging");
-        (stored, var verdict) = await JudgeWithTrialsAsync(stored, cancellationToken);
+        var verdict = await JudgeWithTrialsAsync(stored, cancellationToken);
+        stored = stored with { Confirmations = Confirmations.Read(folder.Confirmations) };
         new RunLists(folder).WriteLater(known);
         output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
         if (IsVerbose)
@@ -93,35 +94,25 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             output.WriteLine(line);
     }
 
-    /// <summary>Checks the run, and again whenever a bug that it resembles has been confirmed.</summary>
-    private async Task<(StoredRun, RunVerdict)> JudgeWithTrialsAsync(StoredRun run, CancellationToken stop)
-    {
-        var (tried, verdict) = (new HashSet<string>(StringComparer.Ordinal), await JudgeOnceAsync(run, stop));
-        if (known.Trials is not { } trials)
-            return (run, verdict);
-        while (known.Issues.Where(issue => verdict.Resembled.Contains(issue.Id) && tried.Add(issue.Id)
-            && run.Confirmations[issue] != Standing.NoReproduction).ToList() is [_, ..] resembled)
-        {
-            // A resumed campaign must not adopt this verdict.
-            File.Delete(folder.Verdict);
-            foreach (var issue in resembled)
-                await trials.ConfirmAsync(issue, queue: null, stop);
-            await SaveConfirmationsAsync(stop);
-            run = run with { Confirmations = Confirmations.Read(folder.Confirmations) };
-            verdict = await JudgeOnceAsync(run, stop);
-        }
-
-        foreach (var issue in known.Issues.Where(issue => issue.IsReproducedBy(run.Plan.Scenario?.Name)
-            && verdict.Causes.Any(cause => IssueReference.Names(cause.Known, issue))))
-            await trials.AddSightingAsync(issue, run.Subject, stop);
-        return (run, verdict);
-    }
-
-    private async Task<RunVerdict> JudgeOnceAsync(StoredRun run, CancellationToken stop)
+    private async Task<RunVerdict> JudgeWithTrialsAsync(StoredRun run, CancellationToken stop)
     {
         await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
         using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
-        return await Task.Run(() => RunJudge.Judge(run, workload, stop), CancellationToken.None);
+
+        // The check waits for a trial on its own thread, since a second check would take as long as the first.
+        run = run with { Confirm = known.Trials is null ? null : bug => ConfirmAsync(bug).GetAwaiter().GetResult() };
+        var verdict = await Task.Run(() => RunJudge.Judge(run, workload, stop), CancellationToken.None);
+        foreach (var issue in known.Issues.Where(issue => issue.IsReproducedBy(run.Plan.Scenario?.Name)
+            && verdict.Causes.Any(cause => IssueReference.Names(cause.Known, issue))))
+            await (known.Trials?.AddSightingAsync(issue, run.Subject, stop) ?? Task.CompletedTask);
+        return verdict;
+
+        async Task<Confirmations> ConfirmAsync(KnownIssue bug)
+        {
+            var results = await known.Trials!.ConfirmAsync(bug, queue: null, stop);
+            new RunLists(folder).Write(results);
+            return results;
+        }
     }
 
     /// <summary>
