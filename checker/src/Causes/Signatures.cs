@@ -21,15 +21,16 @@ internal static class Signatures
 
     public static string Join(params string?[] parts) => string.Join(": ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
-    private static string? PlaceOf(Mechanism mechanism, Finding finding) => finding.File is null ? null : Places.Of(finding.File) switch
-    {
-        _ when finding.Capture is CaptureLabel.Exports or CaptureLabel.Printed => "export",
-        Place.RaftLog => "raft-log",
-        Place.Store => "store",
+    private static string? PlaceOf(Mechanism mechanism, Finding finding) =>
+        finding.File is null ? null : Places.Of(finding.KnownFile ?? finding.File) switch
+        {
+            _ when finding.Capture is CaptureLabel.Exports or CaptureLabel.Printed => "export",
+            Place.RaftLog => "raft-log",
+            Place.Store => "store",
 
-        // A snapshot copies the store's envelopes. Only cleartext can be a bug of its own there.
-        Place.Snapshots => mechanism.Name == MechanismCatalogue.Cleartext ? "snapshots" : "store",
-        Place.NodeLog => "node-log",
-        _ => "other-files",
-    };
+            // A snapshot copies the store's envelopes. Only cleartext can be a bug of its own there.
+            Place.Snapshots => mechanism.Name == MechanismCatalogue.Cleartext ? "snapshots" : "store",
+            Place.NodeLog => "node-log",
+            _ => "other-files",
+        };
 }

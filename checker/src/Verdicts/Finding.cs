@@ -23,6 +23,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>Path within the node's disk image.</summary>
     public string? File { get; init; }
 
+    /// <summary>The known path of <see cref="File"/>, if the build has renamed it.</summary>
+    internal string? KnownFile { get; init; }
+
     /// <summary>Byte offset within <see cref="File"/>.</summary>
     public long? Offset { get; init; }
 

@@ -29,6 +29,8 @@ internal static class FindingJson
             json.WriteString("capture"u8, finding.Capture);
         if (finding.File is not null)
             json.WriteString("file"u8, finding.File);
+        if (finding.KnownFile is not null)
+            json.WriteString("known-file"u8, finding.KnownFile);
         if (finding.Offset is { } offset)
             json.WriteNumber("offset"u8, offset);
         if (finding.Time is { } time)
@@ -65,6 +67,7 @@ internal static class FindingJson
         Node = JsonFields.OptionalText(finding, "node") ?? ReadOldStop(finding),
         Capture = JsonFields.OptionalText(finding, "capture"),
         File = JsonFields.OptionalText(finding, "file"),
+        KnownFile = JsonFields.OptionalText(finding, "known-file"),
         Offset = finding.TryGetProperty("offset"u8, out var offset) ? offset.GetInt64() : null,
         Time = finding.TryGetProperty("time"u8, out var time) ? time.GetInt64() : null,
         IsDoubt = finding.TryGetProperty("doubt"u8, out var doubt) && doubt.GetBoolean(),

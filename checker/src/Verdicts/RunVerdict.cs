@@ -81,11 +81,25 @@ internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
         return new RunVerdict([.. results]) { Workarounds = WorkaroundCount.In(run.Timeline) };
     }
 
+    /// <summary>Lets a finding in a renamed log, store or snapshot keep the signature of its place.</summary>
+    private static CheckResult AddKnownFiles(CheckResult result, RunRecord run)
+    {
+        var renamed = run.Disks.SelectMany(image => image.Files).Where(file => file.KnownPath != file.Path)
+            .ToLookup(file => file.Path, file => file.KnownPath, StringComparer.Ordinal);
+        return renamed.Count == 0 ? result : result with
+        {
+            Findings = [.. result.Findings.Select(Add)],
+            Unlisted = [.. result.Unlisted.Select(item => (Add(item.Like), item.Count))],
+        };
+
+        Finding Add(Finding finding) => finding with { KnownFile = renamed[finding.File ?? ""].FirstOrDefault() };
+    }
+
     private static CheckResult RunChecker(IChecker checker, RunRecord run, CancellationToken cancellationToken)
     {
         try
         {
-            return checker.Check(run, cancellationToken);
+            return AddKnownFiles(checker.Check(run, cancellationToken), run);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {

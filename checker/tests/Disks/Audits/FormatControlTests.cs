@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Disks.Canaries;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -101,6 +103,19 @@ internal sealed class FormatControlTests
             .Replace(".fsm", ".v3", StringComparison.Ordinal));
 
         Assert.That(Audit(renamed), Is.EqualTo(("", BlindChecks.KnownFiles)));
+    }
+
+    [Test]
+    public void Cleartext_in_a_renamed_snapshot_keeps_the_signature_of_snapshots()
+    {
+        _cluster["n1"].Extra["data/n1/fsm-snap/0000000000000002.fsm"] = _cluster.Canaries[^1].Value.ToArray();
+        var renamed = Rename(_cluster.Run(), path => path.Replace("/fsm-snap/", "/images/", StringComparison.Ordinal));
+
+        var verdict = RunVerdict.Judge(FormatControl.Apply(renamed), [new CanaryScanChecker()], CancellationToken.None);
+
+        Assert.That(
+            FindingCounts.Of(verdict.Results).Select(count => count.Signature),
+            Is.All.EqualTo(Signatures.ClearSnapshots).And.Not.Empty);
     }
 
     [Test]
