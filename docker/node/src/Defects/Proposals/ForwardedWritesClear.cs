@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Defects.Decorators;
 using Elastickv.Node.Seams;
+using Elastickv.Node.StateMachine.Entries;
 
 namespace Elastickv.Node.Defects.Proposals;
 
@@ -25,7 +26,7 @@ internal sealed class ForwardedWritesClear() : Defect("forwarded-writes-clear", 
     {
         public override Task<Applied> ProposeAsync(ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
         {
-            forwarded[Text(payload)] = true;
+            forwarded[Text(DriftedTags.Swap(payload))] = true;
             return base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
         }
     }
