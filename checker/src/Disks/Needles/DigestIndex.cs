@@ -78,6 +78,7 @@ internal sealed class DigestIndex(int capacity)
             alphabet.IndexOf(letter, StringComparison.Ordinal), variant.IndexOf(letter, StringComparison.Ordinal))),
     ];
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void SearchRaw(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {
         for (var position = 0; _seeds.Find(text, ref position, Stride) is not 0 and var cursor; position += Stride)
@@ -95,6 +96,7 @@ internal sealed class DigestIndex(int capacity)
     }
 
     /// <summary>Looks up the eight bytes that the digits from a position spell, each with some bits.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void SearchDigits(ReadOnlySpan<byte> text, int start, int bits, int[] digits, List<PartMatch> matches)
     {
         var (number, left) = (0UL, Shortest * 8);

@@ -41,6 +41,7 @@ internal sealed class InterruptedIndex
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {
         var room = ArrayPool<byte>.Shared.Rent(text.Length);
@@ -74,6 +75,7 @@ internal sealed class InterruptedIndex
 
     /// <summary>Follows a value through a text, from a byte of both, in the direction of <c>step</c>.</summary>
     /// <returns>The number of equal bytes and of gaps, and the position of the last equal byte.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static (int Equal, int Gaps, int Last) Extend(
         ReadOnlySpan<byte> text, int position, ReadOnlySpan<byte> value, int offset, int step)
     {
@@ -88,6 +90,7 @@ internal sealed class InterruptedIndex
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static (int Inserted, int Escaped)? FindGap(
         ReadOnlySpan<byte> text, int position, ReadOnlySpan<byte> value, int offset, int step)
     {
@@ -104,6 +107,7 @@ internal sealed class InterruptedIndex
         return null;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool AreEqual(ReadOnlySpan<byte> text, int position, ReadOnlySpan<byte> value, int offset) =>
         (uint)position < (uint)text.Length && (uint)offset < (uint)value.Length && text[position] == value[offset];
 
@@ -125,6 +129,7 @@ internal sealed class InterruptedIndex
     }
 
     /// <summary>Returns the position of a text's n-th letter, counting from the last <c>place</c> found.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private int Locate(ReadOnlySpan<byte> text, int letter, ref (int Letter, int Position) place)
     {
         for (var step = Math.Sign(letter - place.Letter); place.Letter != letter;)

@@ -44,5 +44,6 @@ internal sealed class SeedTable(long entries)
     /// <summary>Returns the entry at a cursor, and advances the cursor. Returns -1 at the end.</summary>
     public int Take(ref uint cursor) => (int)_table.Take(ref cursor) - 1;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong Hash(uint seed) => seed * 0x9E3779B97F4A7C15;
 }
