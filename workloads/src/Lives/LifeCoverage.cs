@@ -45,7 +45,8 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
             trials.ForEach(trial => features.Add(trial.Life, trial.Candidate));
             _equal += passed.Count(trial => !trial.Differs);
             _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
-            _off.UnionWith(trials.SelectMany(trial => trial.Candidate[LifeOutcome.NotTested]));
+            _off.UnionWith(trials.Where(one => !one.Life.IsDamaged)
+                .SelectMany(one => one.Candidate[LifeOutcome.NotTested]));
             _off.Remove(LifeOutcome.Unreached);
             _starved += passed.Count(trial => trial.IsStarved);
             _longest = Math.Max(_longest, trials[^1].Life.Depth);

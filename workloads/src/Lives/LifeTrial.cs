@@ -43,7 +43,8 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
     public IEnumerable<string> ListCompared(LifeOutcome side, string field) => side[field].Where(fact => field switch
     {
         LifeOutcome.NotTested => false,
-        LifeOutcome.Rows or LifeOutcome.Registry => !IsOff(BlindChecks.StoreRows),
+        LifeOutcome.Rows => !IsOff(BlindChecks.StoreRows),
+        LifeOutcome.Registry => !IsOff(BlindChecks.StoreRows) && !IsOff(BlindChecks.Registry),
         LifeOutcome.Entries => !IsOff(BlindChecks.KeyEntries),
 
         // These facts name a position by the entry that is logged there.

@@ -300,6 +300,7 @@ internal sealed class LifeComparisonTests
     }
 
     [TestCase(LifeOutcome.Rows, BlindChecks.StoreRows, ExpectedResult = Verdict.Valid)]
+    [TestCase(LifeOutcome.Registry, BlindChecks.Registry, ExpectedResult = Verdict.Valid)]
     [TestCase(LifeOutcome.Entries, BlindChecks.KeyEntries, ExpectedResult = Verdict.Valid)]
     [TestCase(LifeOutcome.Keys, BlindChecks.StoreRows, ExpectedResult = Verdict.Invalid)]
     [TestCase(LifeOutcome.Violations, BlindChecks.StoreRows, ExpectedResult = Verdict.Invalid)]

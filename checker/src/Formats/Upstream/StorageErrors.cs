@@ -25,7 +25,7 @@ internal static partial class StorageErrors
 
     [GeneratedRegex(
         @"\b(fsmwire|snappy|zstd|proto): |\b(checksum|crc)\b|\b(corrupt|malformed|unmarshal|decompress)"
-            + @"|\binvalid [\w ]*(length|header)|pebble/table: |\b(list|stream) meta\b",
+            + @"|\binvalid [\w ]*(length|header|UTF-8)|pebble/table: |\b(list|stream) meta\b",
         Options,
         Timeout)]
     private static partial Regex Store();
