@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Reason">A clause that explains the verdict.</param>
 internal sealed record FixedBug(string Id, string Reason)
 {
-    private const string Returned = "a bug that is recorded as fixed is back";
+    private const string Returned = "a bug that was fixed is back";
 
     /// <summary>The test's verdict: invalid if the bug has regressed, and null if it was not tested.</summary>
     public Verdict? Verdict { get; init; }

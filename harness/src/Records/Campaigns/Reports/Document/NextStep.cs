@@ -54,7 +54,7 @@ internal static class NextStep
         if (cause.Compared is not null)
             return new("Fix your change: the base does better in the same test. To see the finding again:", replay);
         if (!cause.Cause.Unfixed.IsEmpty)
-            return new("Fix the code: a bug that is recorded as fixed is back. To see it again:", replay);
+            return new("Fix the code: a bug that was fixed is back. To see it again:", replay);
         if (cause.Sorted is { IsRegression: true, LastGood: var good })
             return new($"Fix or revert a commit since {ShortText.Of(good)}. To see the finding again:", replay);
         if (CauseIdentity.IsCovered(cause.Cause) && cause.Quickest.Outcome.Reason == OutcomeReason.KnownNotAccepted)
