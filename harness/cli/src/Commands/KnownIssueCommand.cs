@@ -36,9 +36,6 @@ internal static class KnownIssueCommand
             HelpName = "list",
         };
         var shipped = new Option<bool>("--shipped") { Description = $"Prints the list '{KnownIssueFile.Shipped}'." };
-
-        // Scripts may still pass it. Every draft is of a bug.
-        var asBug = new Option<bool>("--as-bug") { Hidden = true };
         var fixes = new Option<string[]>("--fixed")
         {
             Description = $"Marks these bugs as fixed in {ProjectFile.Name}, so that campaigns fail if one comes back.",
@@ -47,7 +44,7 @@ internal static class KnownIssueCommand
         };
         var summary = $"Draft entries for {KnownIssueFile.Name}, one for each cause that is not known yet. "
             + "The runs are checked with them, and the exit code is 2 if one stays invalid.";
-        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped, asBug, fixes };
+        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped, fixes };
         command.SetAction((parsed, cancel) => Task.Run(() => Run(parsed, cancel), cancel));
         return command;
 
@@ -56,7 +53,7 @@ internal static class KnownIssueCommand
             var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
             var (paths, file) = (parsed.GetValue(directories) ?? [], parsed.GetValue(addTo));
             if (parsed.GetValue(fixes) is [_, ..] ids)
-                return RecordFixes(parsed, ids, paths.Length > 0, [addTo, lists, shipped, asBug]);
+                return RecordFixes(parsed, ids, paths.Length > 0, [addTo, lists, shipped]);
             if (parsed.GetValue(shipped) ? paths.Length > 0 || file is not null : paths.Contains(""))
                 throw new BadInputException("name the folder of a run or a campaign, or give --shipped alone.");
             if (parsed.GetValue(shipped))
