@@ -15,6 +15,10 @@ internal sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, usho
     /// <summary>The row key in printable form.</summary>
     public string Key { get; init; } = "";
 
+    /// <summary>Whether a row's key ends with four bytes of a key id, a bar and two bytes of a node id.</summary>
+    public static bool HasKnownKey(StoredRow row) =>
+        row.Key.Span[(row.Layout?.Prefix.Length ?? 0)..] is [_, _, _, _, (byte)'|', _, _];
+
     /// <summary>Parses a raw row of kind <see cref="RowKind.Registry"/>; null when it is malformed.</summary>
     public static RegistryRow? Parse(StoredRow row)
     {

@@ -32,6 +32,15 @@ internal sealed class FormatControlTests
     }
 
     [Test]
+    public void Escaped_zeros_that_only_the_registry_shows_are_another_encoding()
+    {
+        foreach (var row in ListRows().Where(row => row.Key.AsSpan().StartsWith("!encryption|writers|"u8)))
+            row.Key = [.. row.Key.SelectMany(part => part == 0 ? [0, 0xFF] : new[] { part })];
+
+        Assert.That(Audit(_cluster.Run()), Is.EqualTo(("", BlindChecks.SnapshotRows)));
+    }
+
+    [Test]
     public void Cleartext_is_found_under_keys_of_another_encoding()
     {
         var value = _cluster.Canaries[^1].Value;
