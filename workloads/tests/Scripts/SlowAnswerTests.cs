@@ -28,12 +28,13 @@ internal sealed class SlowAnswerTests
     [TestCase("BUSY server overloaded", ExpectedResult = true)]
     [TestCase("ERR context deadline exceeded", ExpectedResult = false)]
     [TestCase(NoKey, ExpectedResult = false)]
-    [TestCase("ERR a new error", ExpectedResult = false)]
-    public bool A_read_is_repeated_only_after_a_lawful_error(string error) => new ReadFailure("failed", error).MayPass;
+    [TestCase("ERR a new error", ExpectedResult = true)]
+    public bool A_read_is_repeated_unless_it_timed_out_or_did_not_decrypt(string error) =>
+        new ReadFailure("failed", error).MayPass;
 
     [TestCase("503 ServiceUnavailable", ExpectedResult = true)]
-    [TestCase("500 InternalError", ExpectedResult = false)]
-    public bool A_read_over_http_is_repeated_only_if_the_node_cannot_serve(string answer) =>
+    [TestCase("500 InternalError", ExpectedResult = true)]
+    public bool A_read_over_http_is_repeated_after_a_server_error(string answer) =>
         new ReadFailure(answer, answer).MayPass;
 
     [TestCase("ERR context deadline exceeded", true, LifeViolations.NotServing)]

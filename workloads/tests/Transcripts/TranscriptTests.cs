@@ -25,8 +25,15 @@ internal sealed class TranscriptTests
         "an empty or mistyped index key is accepted", "DeduplicationScope is ignored without partitions",
     ];
 
-    [TestCase("redis-elastickv", "C-01 C-01 C-01 C-02 C-03 U-20 U-20 U-20 U-20 U-20")]
-    [TestCase("redis-scripts", "U-35 U-36")]
+    /// <summary>The parts of C-01 and U-35 that main has fixed. No entry matches them.</summary>
+    private static readonly string[] Fixed =
+    [
+        "SADD leaves the wrong TTL", "HSET leaves the wrong TTL", "HDEL leaves the wrong contents",
+        "SREM leaves the wrong contents", "SET leaves the wrong length", "HGET is not rejected", "GET is not rejected",
+    ];
+
+    [TestCase("redis-elastickv", "C-01 C-02 C-03 U-20 U-20 U-20 U-20 U-20")]
+    [TestCase("redis-scripts", "U-36")]
     [TestCase("dynamodb-elastickv", "U-21 U-21")]
     [TestCase("dynamodb-more", "U-21 U-33 U-34")]
     [TestCase("s3-elastickv", "U-22")]
@@ -35,7 +42,7 @@ internal sealed class TranscriptTests
     {
         var result = Check(transcript.Split('-')[0], transcript);
         var causes = CauseFinder.Find(new RunRecord { History = new History([]) }, [result])
-            .RemoveAll(cause => NeverGenerated.Contains(cause.First.Variant));
+            .RemoveAll(cause => NeverGenerated.Concat(Fixed).Contains(cause.First.Variant));
         var issues = KnownIssueFile.ReadShipped();
 
         Assert.That(result.Findings.Where(finding => finding.IsDoubt), Is.Empty);

@@ -84,7 +84,7 @@ internal sealed class ReferenceNodeTests
     public async Task A_wiped_sidecar_stops_the_node_until_its_own_command_has_rebuilt_it()
     {
         Assert.That(
-            _cluster.Abilities with { SnapshotTool = null, AdminTool = null },
+            _cluster.Abilities with { SnapshotTool = null, AdminTool = null, EncryptionFlags = [] },
             Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
             { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
         Assert.That(_cluster.Abilities.SnapshotTool, Is.Not.Null);
