@@ -88,7 +88,8 @@ internal sealed class StallCheckerTests
         var history = run.History.Chunk(2).SelectMany(call => ((call[0].Time / Ms) - Step) switch
         {
             < 0 or >= 3_000 => call,
-            var since when since < tryingFor => [call[0], call[1] with { Type = OperationType.Fail, Error = "no" }],
+            var since when since < tryingFor =>
+                [call[0], call[1] with { Type = OperationType.Fail, Error = "ERR connection refused" }],
             _ => [],
         });
         var numbered = history.Select((operation, index) => operation with { Index = index });

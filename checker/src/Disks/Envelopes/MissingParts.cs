@@ -109,8 +109,9 @@ internal sealed class MissingParts(
                 });
     }
 
-    private bool HasOnlyUnknown(string name) => Disks.Count > 1
-        && Disks.SelectMany(image => image.Files).Where(file => file.Name == name).All(SmallFiles.IsDamaged);
+    private bool HasOnlyUnknown(string name) =>
+        Disks.SelectMany(image => image.Files).Where(file => file.Name == name).ToList() is { Count: > 1 } copies
+        && copies.TrueForAll(SmallFiles.IsDamaged);
 
     private void Missing(DiskImage image, string what) =>
         notes.Doubt(new Finding(EvidenceKinds.PartMissing, $"the disk of {image.Node} ({image.Label}) is missing {what}: that part was not checked") { Node = image.Node, Capture = image.Label });

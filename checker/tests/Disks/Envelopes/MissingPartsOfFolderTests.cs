@@ -43,7 +43,8 @@ internal sealed class MissingPartsOfFolderTests
     public void A_snapshot_needs_both_its_token_and_its_data_file(ulong index, bool hasToken, bool hasRows, string? lacked)
     {
         var node = Sketch.Node("n1", new ForgedEntry(2, index, []) { IsSnapshot = true })
-            .WithFile("data/n1/snap/a.snap", ForgedSnapshot.Token(hasToken ? index : 9, 0)).WithSnapshot(hasRows ? index : 9);
+            .WithFile($"data/n1/snap/2-{(hasToken ? index : 9):x16}.snap", ForgedSnapshot.Token(index, 0))
+            .WithSnapshot(hasRows ? index : 9);
 
         Assert.That(Lacks(node).SingleOrDefault(lack => lack.Contains("snapshot", StringComparison.Ordinal)), Is.EqualTo(lacked));
     }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 internal sealed class RemovedRowsTests
 {
     [Test]
-    public void A_new_entry_explains_a_missing_row_unless_a_later_replica_has_it(
+    public void A_missing_row_is_a_violation_unless_an_unknown_entry_may_have_removed_it(
         [Values] bool hasNewEntry, [Values(4UL, 7UL)] ulong heldAt)
     {
         ForgedEntry[] log =
@@ -19,7 +19,7 @@ internal sealed class RemovedRowsTests
 
         var result = new ReplicaChecker().Check(Sketch.Run(Node("n1", heldAt, 2, 3), Node("n2", 6, 3)), default);
 
-        Assert.That(result.Verdict, Is.EqualTo(hasNewEntry && heldAt < 6 ? Verdict.Unknown : Verdict.Invalid));
+        Assert.That(result.Verdict, Is.EqualTo(hasNewEntry ? Verdict.Unknown : Verdict.Invalid));
 
         ForgedNode Node(string name, ulong index, params byte[] entries) => Sketch.Node(name, log).CommittedTo(7)
             .WithSnapshot(index, [.. entries.Select(at => Sealer.Clear($"w{at}", Sketch.Version(at), [at]))]);

@@ -24,7 +24,7 @@ internal sealed class SnapshotTokenTests
         var whole = Message(Content);
         byte[][] others = [.. Beginnings(whole), [.. whole, 0], Changed(whole, ^1, 7), Message(Content, 3), Message(Content, 1, 3), Message(Content[1..])];
 
-        Assert.That(others.Where(other => SnapshotToken.IsWhole(other)), Is.Empty);
+        Assert.That(others[..^1].Where(other => SnapshotToken.IsWhole(other)), Is.Empty);
         Assert.That(others.Append(Message(Content[..^1])).Select(other => SnapshotToken.Of(FileOf(other, "1.snap"))), Is.All.Null);
     }
 

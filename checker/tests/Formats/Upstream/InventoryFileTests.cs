@@ -43,7 +43,7 @@ internal sealed class InventoryFileTests
             .Replace("OLD", """{"store":["a"]}""", StringComparison.Ordinal);
     }
 
-    [TestCase("!lst|deltas|\0\0\0\u0001k123456789012", 16, "!lst|deltas|", "!lst|delta|")]
+    [TestCase("!lst|deltas|\0\0\0\u0001k123456789012", 16, "!lst|deltas|", "!lst|meta|d|")]
     [TestCase("!hs|meta|delta|\0\0\0\u0001k123456789012", 8, "!hs|meta|delta|", "!hs|meta|d|")]
     [TestCase("!redis|fence-set|k", 0, "!redis|fence-set|", "!redis|txn-wide-set|")]
     [TestCase("!redis|stats|k", 5, "!redis|stats|", null)]
