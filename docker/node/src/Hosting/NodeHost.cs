@@ -233,7 +233,6 @@ public sealed class NodeHost : IAsyncDisposable
         ? null
         : new WriterRegistrar(cipher, Consensus, _registrationRpc, parts.Log)
         {
-            Attempt = parts.Seams.Register,
             LogsAsUpstream = _groups[0].Options.Profile == NodeProfile.Upstream,
 
             // Not the wall clock, which may jump.

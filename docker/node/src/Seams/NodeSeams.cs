@@ -14,7 +14,6 @@ using Elastickv.Node.Redis.Requests;
 using Elastickv.Node.Shards;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
-using Elastickv.Node.StateMachine.Writers;
 using Elastickv.Node.Storage.Mvcc;
 using Elastickv.Node.Storage.Rewrite;
 using Elastickv.Node.Storage.Rows;
@@ -50,9 +49,6 @@ internal sealed record NodeSeams
 
     /// <summary>Selects the writer registrations that the node attempts; by default, all missing ones.</summary>
     public RegistrationChoice Registrations { get; init; } = (cipher, _, _) => cipher.MissingRegistrations();
-
-    /// <summary>Makes one attempt to register, given the function that sends it.</summary>
-    public Func<Registration, Func<Task>, Task> Register { get; init; } = (_, send) => send();
 
     /// <summary>Whether the rewrite, which bypasses Raft, waits until the node has registered its epoch.</summary>
     public bool RewriteAwaitsRegistration { get; init; } = true;

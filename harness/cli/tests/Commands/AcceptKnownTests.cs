@@ -23,9 +23,7 @@ internal sealed class AcceptKnownTests : IDisposable
 
     [TestCase("unregistered-nonce", 0, "U-27")]
     [TestCase("wiped-sidecar", 2, "U-12")]
-    [TestCase("scan-panic", 2, "U-01")]
     [TestCase("double-bootstrap", 2, "U-10")]
-    [TestCase("groups-lost-write", 2, "U-37")]
     public async Task A_known_bug_is_one_explained_cause(string name, int code, string issues)
     {
         await UnpackAsync(name);
@@ -37,6 +35,18 @@ internal sealed class AcceptKnownTests : IDisposable
         Assert.That(judged.Code, Is.EqualTo(code), judged.Output);
         Assert.That(causes.Select(cause => $"{cause!["known"]}"[..4]), Is.EquivalentTo(issues.Split(' ')));
         Assert.That(causes.Select(cause => $"{cause!["matched-by"]}"), Is.All.EqualTo("explanation"));
+    }
+
+    [TestCase("scan-panic", "U-01 is back")]
+    [TestCase("groups-lost-write", "an acknowledged write is lost")]
+    public async Task A_fixed_bug_is_not_excused(string name, string text)
+    {
+        await UnpackAsync(name);
+
+        var judged = await JudgeAsync("elastickv");
+
+        Assert.That(judged.Code, Is.EqualTo(1), judged.Output);
+        Assert.That(judged.Output, Does.Contain(text));
     }
 
     [Test]

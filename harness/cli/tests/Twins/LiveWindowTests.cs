@@ -26,11 +26,6 @@ internal sealed class LiveWindowTests
         "lock-per-port",
         "voter-groups, bootstrap, hold append enable-storage send enable-storage group=2",
         "the second call: FailedPrecondition")]
-    [TestCase("registry-not-asked", $"{Encrypted}, hold reply restart-follower send clients", "RawPut at n2 waits")]
-    [TestCase(
-        "startup-rotation-fails-writes",
-        $"{Encrypted}, hold append startup-rotation send clients",
-        "PutItem at n2: accepted")]
     [TestCase("registration-passes-barrier", $"{Encrypted}, hold append unregistered enable-raft", "cleartext-entry")]
     public async Task A_window_shows_a_past_bug(string defect, string life, string sign)
     {

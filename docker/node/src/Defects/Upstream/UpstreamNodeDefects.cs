@@ -45,8 +45,6 @@ internal static class UpstreamNodeDefects
     [
         new RewritesUnregistered(),
         new LockPerPort(),
-        new RegistryNotAsked(),
-        new StartupRotationFails(),
         new RegistrationPassesBarrier(),
         new StatusBeforeFence(),
         new LeaderTrusted(),

@@ -33,9 +33,6 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>The registrations to attempt now.</summary>
     public Func<IEnumerable<Registration>> Due { get; init; } = cipher.MissingRegistrations;
 
-    /// <summary>Makes one attempt, given the function that sends it.</summary>
-    public Func<Registration, Func<Task>, Task> Attempt { get; init; } = (_, send) => send();
-
     public bool LogsAsUpstream { get; init; }
 
     public void Start() =>
@@ -144,7 +141,7 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
         if (status.IsLeader)
             await ProposeAsync(registration);
         else if (status.LeaderAddress is { } leader)
-            await Attempt(registration, () => AskAsync(leader, registration));
+            await AskAsync(leader, registration);
         else
             throw Proposer.NotLeader("leader not found", mayHaveHappened: false);
         log.Write(LogsAsUpstream
