@@ -19,7 +19,7 @@ internal sealed class NewFormatsTests
     public void DeleteFolder() => Directory.Delete(_folder, recursive: true);
 
     [Test]
-    public async Task A_new_file_is_unknown_until_its_line_is_added_and_must_then_stay_small()
+    public async Task A_new_file_is_not_tested_until_its_line_is_added_and_must_then_stay_small()
     {
         const string Line = """{ "file": "pins-*.json", "max-bytes": 16 }""";
         var file = $"{_folder}/formats.json";
@@ -33,7 +33,7 @@ internal sealed class NewFormatsTests
         await File.WriteAllTextAsync($"{Data}/pins-12.json", new string('a', 17));
         var grown = await JudgeAsync();
 
-        Assert.That((first.Code, added.Code, second.Code, grown.Code), Is.EqualTo((2, 0, 0, 1)));
+        Assert.That((first.Code, added.Code, second.Code, grown.Code), Is.EqualTo((0, 0, 0, 1)));
         Assert.That(first.Output, Does.Contain($"\n  {Line},\n"));
         Assert.That(grown.Output, Does.Contain("formats.json:2"));
         (await JudgeAsync("--formats", file)).IsBadInput("is not a file");
@@ -49,7 +49,7 @@ internal sealed class NewFormatsTests
         var unlisted = await JudgeAsync();
         await File.WriteAllTextAsync($"{Run}/formats.json", """[{ "file": "tags-*", "max-bytes": 64 }]""");
 
-        Assert.That((unlisted.Code, (await JudgeAsync()).Code), Is.EqualTo((2, 1)));
+        Assert.That((unlisted.Code, (await JudgeAsync()).Code), Is.EqualTo((0, 1)));
         Assert.That(unlisted.Output, Does.Not.Contain("max-bytes"));
     }
 
