@@ -32,8 +32,8 @@ internal static class FindingsPage
     private static string FormatSection(Harm harm, IEnumerable<IEnumerable<KnownIssue>> roots) => $"""
         ## Harm: {HarmOrder.Describe(harm)}
 
-        | id | harm, if other | takes, besides requests | trigger | effect | look at | `repro` runs | seen |
-        |---|---|---|---|---|---|---|---|
+        | id | harm, if other | takes, besides requests | trigger | effect | look at |
+        |---|---|---|---|---|---|
         {string.Join('\n', roots.SelectMany(same => same.Select((issue, place) => FormatRow(issue, harm, place))))}
         """;
 
@@ -52,13 +52,6 @@ internal static class FindingsPage
             issue.Root is null ? issue.Effect : $"{issue.Effect} {root}.",
             string.Join(", ", issue.Source.Select(place => $"`{place}`"))
                 + (ConfirmedByPatch.Contains(issue.Id, StringComparer.Ordinal) ? " (confirmed)" : ""),
-            issue switch
-            {
-                { ReproducedBy: { } name } => $"`{name}`",
-                { Reproduction.ByHand: not null } => "nothing; it prints the steps",
-                _ => "nothing",
-            },
-            issue.Reproduction?.Seen ?? (issue.ReproducedBy is null ? "" : "not tried"),
         ];
         return $"| {string.Join(" | ", cells)} |";
     }
