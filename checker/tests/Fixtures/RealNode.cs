@@ -20,7 +20,8 @@ internal static class RealNode
 
     public static byte[] Read(string name)
     {
-        using var resource = typeof(RealNode).Assembly.GetManifestResourceStream(name.Contains('/') ? name : "upstream/" + name)
+        using var resource = typeof(RealNode)
+            .Assembly.GetManifestResourceStream(name.Contains('/') ? name : "upstream/" + name)
             ?? throw new FileNotFoundException(name);
         using var plain = name.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(resource, CompressionMode.Decompress) : resource;
         using var bytes = new MemoryStream();

@@ -217,10 +217,10 @@ internal sealed class DifferenceJudge
         "exit",
         "none like it",
         exit.ShortText)
-    {
-        Direction = Direction.Broken,
-        Wrong = "no request may end a node, even if no replay repeats that",
-    };
+        {
+            Direction = Direction.Broken,
+            Wrong = "no request may end a node, even if no replay repeats that",
+        };
 
     private static TwinDifference DescribeHang(Suspect hang, string side) => new(
         $"{hang.Sequence.Table.Protocol}: only the {side} node stopped answering{hang.Sequence.Route.Description}",

@@ -19,8 +19,11 @@ internal static class PreparedTransactions
     public static int CountLocks(DiskImage image) =>
         new RaftGroups(new RunRecord { History = new History([]), Disks = [image] }).All
             .Select(group => group.Run.Disks[0])
-            .Select(disk => disk with { Files = disk.Files.RemoveAll(
-                file => Places.Of(file.KnownPath) != Place.Store) })
+            .Select(disk => disk with
+            {
+                Files = disk.Files.RemoveAll(
+                file => Places.Of(file.KnownPath) != Place.Store)
+            })
             .SelectMany(disk => ReplicaStates.Of(disk, new AuditNotes()))
             .Sum(CountLocks);
 

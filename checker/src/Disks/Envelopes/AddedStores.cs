@@ -128,7 +128,8 @@ internal sealed class AddedStores(RunRecord run, Lazy<RowAuditor> rows, AuditNot
             {
                 DiskWalk.Rows(image, new AuditNotes(), source =>
                 {
-                    foreach (var row in source.Read().Where(row => row.Kind == RowKind.Version && row.Header.Flags == flags))
+                    foreach (var row in source.Read()
+                        .Where(row => row.Kind == RowKind.Version && row.Header.Flags == flags))
                         visit(row);
                 });
             }

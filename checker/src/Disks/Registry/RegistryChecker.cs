@@ -152,7 +152,8 @@ internal sealed class RegistryChecker : IChecker
         var writers = survey.Registry.Select(RegistryRow.Parse).OfType<RegistryRow>();
         return survey.Meta.AppliedIndex is { } index
             ? new RegistryState(
-                image, DataPaths.Store, index, writers.ToDictionary(row => (row.KeyId, row.Node))) { MayBeAhead = true }
+                image, DataPaths.Store, index, writers.ToDictionary(row => (row.KeyId, row.Node)))
+            { MayBeAhead = true }
             : null;
     }
 

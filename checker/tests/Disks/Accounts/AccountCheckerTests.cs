@@ -157,7 +157,8 @@ internal sealed class AccountCheckerTests
 
     private static byte[] Changed() => [.. "qT5vZ1mW8sRk3LxYb7NcqT5vZ1mW8sRk3LxYb7Nc"u8.ToArray().Select((value, i) => (byte)(value ^ (0xA5 + (37 * i))))];
 
-    private static CheckResult Check(DiskImage image) => new AccountChecker().Check(TestRun.Of([image], [], kek: RealNode.Kek), CancellationToken.None);
+    private static CheckResult Check(DiskImage image) =>
+        new AccountChecker().Check(TestRun.Of([image], [], kek: RealNode.Kek), CancellationToken.None);
 
     private byte[] Bytes(int count)
     {

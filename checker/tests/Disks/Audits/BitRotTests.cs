@@ -14,7 +14,8 @@ internal sealed class BitRotTests
     [Test]
     public void Bit_rot_in_a_checksummed_file_of_a_real_node_is_inconclusive_and_not_a_violation([Values("/wal/", ".fsm", "000004.log", "000002.log")] string file, [Values(1, 2, 3)] int seed)
     {
-        var run = TestRun.Of([Captured.Image("rotated")], RealNode.ReadCanaries("captures/canaries.jsonl.gz"), Phases, RealNode.Kek);
+        var run = TestRun.Of(
+            [Captured.Image("rotated")], RealNode.ReadCanaries("captures/canaries.jsonl.gz"), Phases, RealNode.Kek);
 
         Rot(run, 0, file, new Random(seed), times: 4);
     }

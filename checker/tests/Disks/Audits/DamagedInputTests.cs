@@ -106,7 +106,8 @@ internal sealed class DamagedInputTests
 
     /// <summary>It has no checksums: what is changed cannot be known, only that reading ends well.</summary>
     [Test]
-    public void Databases() => Damage(RealNode.Read("sqlite/small.db.gz"), Times, "data/n2/fsm.db/store", ReadRows, hasChecksums: false);
+    public void Databases() =>
+        Damage(RealNode.Read("sqlite/small.db.gz"), Times, "data/n2/fsm.db/store", ReadRows, hasChecksums: false);
 
     [Test]
     public void Sidecars()

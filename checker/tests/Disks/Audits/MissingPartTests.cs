@@ -108,7 +108,8 @@ internal sealed class MissingPartTests
 
     private static List<string> Missing(DiskImage image)
     {
-        var results = DiskAudit.Run(TestRun.Of([image], RealNode.ReadCanaries("captures/canaries.jsonl.gz"), Phases, RealNode.Kek), CancellationToken.None);
+        var results = DiskAudit.Run(TestRun.Of([image], RealNode.ReadCanaries("captures/canaries.jsonl.gz"), Phases,
+            RealNode.Kek), CancellationToken.None);
         Assert.That(results.Max(result => result.Verdict), Is.EqualTo(Verdict.Unknown));
         return [.. results.SelectMany(result => result.Findings).Where(finding => finding.Kind == "part-missing").Select(finding => finding.Message)];
     }

@@ -161,7 +161,8 @@ internal sealed class RealNodeHabitsTests
                 Sealer.RaftEnvelope(disk.Keys[2], 2, new Envelope(payload.Body).NonceBytes.ToArray(), plain));
         });
 
-        var result = new EnvelopeChecker().Check(TestRun.Of([disk.Image], [], [], RealNode.Kek), CancellationToken.None);
+        var result = new EnvelopeChecker()
+            .Check(TestRun.Of([disk.Image], [], [], RealNode.Kek), CancellationToken.None);
 
         Assert.That(result.Verdict, Is.EqualTo(isFound ? Verdict.Invalid : Verdict.Valid));
         Assert.That(result.Findings.Select(found => found.Kind), Has.All.EqualTo("rotation-without-effect"));

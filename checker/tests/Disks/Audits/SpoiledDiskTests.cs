@@ -92,6 +92,7 @@ internal sealed class SpoiledDiskTests
     private static List<(string Kind, string Message)> Findings(SpoiledDisk disk)
     {
         string[] phases = [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
-        return [.. DiskAudit.Run(TestRun.Of([disk.Image], [], phases, RealNode.Kek), CancellationToken.None).SelectMany(result => result.Findings).Select(finding => (finding.Kind, finding.Message))];
+        return [.. DiskAudit.Run(TestRun.Of([disk.Image], [], phases, RealNode.Kek), CancellationToken.None)
+            .SelectMany(result => result.Findings).Select(finding => (finding.Kind, finding.Message))];
     }
 }

@@ -63,8 +63,10 @@ internal sealed class UpstreamAuditTests
             var disk = new Disk(node, "rotated")
                 .With("encryption/keys.json", RealNode.Sidecar)
                 .With($"data/{node}/fsm-snap/00000000000001e1.fsm", RealNode.Read($"rotated-{node}.fsm.gz"));
-            return disk.With($"data/{node}/wal/0000000000000000-0000000000000000.wal", RealNode.Read("rotated.wal.gz")).Image;
+            return disk.With($"data/{node}/wal/0000000000000000-0000000000000000.wal", RealNode.Read("rotated.wal.gz"))
+                .Image;
         });
-        return DiskAudit.Run(TestRun.Of(disks, RealNode.ReadCanaries("rotated-canaries.jsonl.gz"), order, RealNode.Kek), CancellationToken.None);
+        return DiskAudit.Run(TestRun.Of(disks, RealNode.ReadCanaries("rotated-canaries.jsonl.gz"), order, RealNode.Kek),
+            CancellationToken.None);
     }
 }

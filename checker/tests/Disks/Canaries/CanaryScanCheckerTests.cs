@@ -29,7 +29,8 @@ internal sealed class CanaryScanCheckerTests
     [Test]
     public void The_same_log_is_a_leak_when_its_values_were_written_after_the_raft_cutover()
     {
-        var late = RealNode.WalBeginningCanaries.Select((canary, index) => index == 0 ? canary : canary with { Phase = Phase.Phase2 }).ToArray();
+        var late = RealNode.WalBeginningCanaries.Select(
+            (canary, index) => index == 0 ? canary : canary with { Phase = Phase.Phase2 }).ToArray();
 
         var result = Check([new Disk("n1").With(Wal, RealNode.WalBeginning)], late);
 
@@ -38,7 +39,8 @@ internal sealed class CanaryScanCheckerTests
         foreach (var finding in result.Findings)
         {
             var value = late.Single(canary => canary.Key == finding.Key).Value;
-            Assert.That(RealNode.WalBeginning.AsSpan((int)finding.Offset!.Value, value.Length).SequenceEqual(value.Span), Is.True);
+            Assert.That(RealNode.WalBeginning.AsSpan((int)finding.Offset!.Value, value.Length)
+                .SequenceEqual(value.Span), Is.True);
         }
     }
 

@@ -69,7 +69,11 @@ internal sealed class CanaryScanTests
     public void After_a_member_joined_an_encrypted_cluster_the_wrapped_keys_may_be_the_control(long joinedAt, int doubts)
     {
         RunEvent[] events = [new(2, RunEventKind.Phase, Phase.Phase1, [], null), new(joinedAt, RunEventKind.NodeStart, StartReason.Newcomer, ["n1"], "ready")];
-        var run = Scans.Run([new Disk("n1").With("keys.json", RealNode.Sidecar)]) with { Kek = RealNode.Kek, Timeline = [.. events.OrderBy(happened => happened.Time)] };
+        var run = Scans.Run([new Disk("n1").With("keys.json", RealNode.Sidecar)]) with
+        {
+            Kek = RealNode.Kek,
+            Timeline = [.. events.OrderBy(happened => happened.Time)]
+        };
 
         Assert.That(Scans.Check(run).Findings.Count(finding => finding.Kind == "control-dark"), Is.EqualTo(doubts));
     }
@@ -77,7 +81,8 @@ internal sealed class CanaryScanTests
     [Test]
     public void Without_values_the_wrapped_keys_are_the_control()
     {
-        DiskImage[] images = [new Disk("n1").With("keys.json", RealNode.Sidecar).Image, new Disk("n2").With("keys.json", [1]).Image, new Disk("n3").Image];
+        DiskImage[] images = [new Disk("n1").With("keys.json", RealNode.Sidecar).Image, new Disk("n2")
+            .With("keys.json", [1]).Image, new Disk("n3").Image];
 
         var result = Scans.Check(TestRun.Of(images, [], kek: RealNode.Kek));
 

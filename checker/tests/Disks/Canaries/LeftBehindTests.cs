@@ -22,7 +22,8 @@ internal sealed class LeftBehindTests
 
     [Test]
     public void Discarded_entries_may_contain_values_but_not_keys() =>
-        Assert.That(Scans.Check(Run([.. Scans.Control, .. Scans.Late, .. RealNode.Kek]).Run).Findings.Select(finding => finding.Kind), Is.EqualTo(new[] { "key-leak" }));
+        Assert.That(Scans.Check(Run([.. Scans.Control, .. Scans.Late, .. RealNode.Kek]).Run)
+            .Findings.Select(finding => finding.Kind), Is.EqualTo(new[] { "key-leak" }));
 
     [Test]
     public void Discarded_entries_are_also_exempt_in_the_copy_kept_by_a_WAL_repair([Values(".broken", ".old")] string suffix)
@@ -49,6 +50,8 @@ internal sealed class LeftBehindTests
         }
 
         wal.Entry(2, 2, []).Entry(2, 3, []).Entry(2, 4, Scans.Control).Append(3, [.. ForgedWal.Field(1, 2), .. ForgedWal.Field(3, 4)]);
-        return (Scans.Run([new Disk("n1").With(Wal, wal.ToArray(64)).With("encryption/keys.json", RealNode.Sidecar)]) with { Kek = RealNode.Kek }, lost);
+        return (Scans.Run([new Disk("n1").With(Wal, wal.ToArray(64))
+            .With("encryption/keys.json", RealNode.Sidecar)]) with
+        { Kek = RealNode.Kek }, lost);
     }
 }

@@ -39,7 +39,9 @@ internal sealed class MarkerSetTests
     [TestCase("backup/other.json", 0)]
     public void Keys_come_from_the_sidecar_and_from_copies_by_its_usual_name(string path, int keys)
     {
-        var image = new Disk("n1").With(path, RealNode.Sidecar).With("torn/keys.json", [1]).Image with { SidecarPath = "own" };
+        var image = new Disk("n1").With(path, RealNode.Sidecar).With("torn/keys.json", [1])
+            .Image with
+        { SidecarPath = "own" };
 
         var markers = Of(TestRun.Of([image, image], [], kek: Scans.Late) with { NextKek = RealNode.Kek }).Markers;
 
@@ -50,7 +52,8 @@ internal sealed class MarkerSetTests
     [TestCase(32, 5)]
     [TestCase(0, 0)]
     public void With_a_wrong_KEK_only_it_and_the_controls_are_searched_for_and_without_one_nothing(int length, int markers) => Assert.That(
-        Of(TestRun.Of([new Disk("n1").With("keys.json", RealNode.Sidecar).Image], [], kek: Scans.Late[..length])).Markers, Has.Length.EqualTo(markers));
+        Of(TestRun.Of([new Disk("n1").With("keys.json", RealNode.Sidecar).Image], [], kek: Scans.Late[..length]))
+            .Markers, Has.Length.EqualTo(markers));
 
     private static MarkerSet Of(params Canary[] canaries) => Of(TestRun.Of([], canaries));
 

@@ -41,7 +41,11 @@ internal sealed class RewrittenCapturesTests
 
     [Test]
     public void Wrapped_keys_are_allowed_in_a_rewritten_capture() =>
-        Assert.That(Scans.Check(Run with { Disks = [new Disk("n1").With("keys.json", RealNode.Sidecar).Image], Kek = RealNode.Kek }).Findings, Is.Empty);
+        Assert.That(Scans.Check(Run with
+        {
+            Disks = [new Disk("n1").With("keys.json", RealNode.Sidecar).Image],
+            Kek = RealNode.Kek
+        }).Findings, Is.Empty);
 
     private static string Labels(RunRecord run) => string.Concat(Run.Disks.Where(new RewrittenCaptures(run).Contains).Select(image => image.Label));
 }

@@ -53,7 +53,8 @@ internal sealed class StructuredFileTests
 
     [Test]
     public void A_database_with_missing_pages_is_inconclusive() =>
-        Assert.That(Check("data/fsm.db/store", RealNode.Read("sqlite/rowid.db.gz")[..8192]).Findings.Select(finding => finding.Kind), Does.Contain("unreadable-file"));
+        Assert.That(Check("data/fsm.db/store", RealNode.Read("sqlite/rowid.db.gz")[..8192])
+            .Findings.Select(finding => finding.Kind), Does.Contain("unreadable-file"));
 
     private static CheckResult Check(string path, byte[] content) => Scans.Check(Scans.Run([Scans.NewDisk().With(path, content)]));
 }

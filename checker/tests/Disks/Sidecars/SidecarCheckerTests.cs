@@ -132,7 +132,8 @@ internal sealed class SidecarCheckerTests
     {
         var disk = new Disk("n1").With(Path, RealNode.Sidecar, Private | UnixFileMode.GroupRead);
 
-        var result = new SidecarChecker().Check(TestRun.Of([disk.Image], [], kek: RealNode.Kek), CancellationToken.None);
+        var result = new SidecarChecker()
+            .Check(TestRun.Of([disk.Image], [], kek: RealNode.Kek), CancellationToken.None);
 
         Assert.That(result.Findings.Single().Message, Does.Contain("640"));
     }
@@ -151,7 +152,8 @@ internal sealed class SidecarCheckerTests
         var before = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace("477", "396").Replace("\"raft\": 4", "\"raft\": 2")), Private);
         var after = new Disk("n1").With(Path, RealNode.Sidecar, Private);
 
-        Assert.That(new SidecarChecker().Check(TestRun.Of([before.Image, after.Image], [], kek: RealNode.Kek), CancellationToken.None).Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(new SidecarChecker().Check(TestRun.Of([before.Image, after.Image], [], kek: RealNode.Kek),
+            CancellationToken.None).Verdict, Is.EqualTo(Verdict.Valid));
     }
 
     [TestCase("\"raft_applied_index\": 477", "\"raft_applied_index\": 478")]
@@ -164,7 +166,8 @@ internal sealed class SidecarCheckerTests
         var earlier = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace(now, before)), Private);
         var last = new Disk("n1").With(Path, RealNode.Sidecar, Private);
 
-        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek), CancellationToken.None);
+        var result = new SidecarChecker()
+            .Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek), CancellationToken.None);
 
         Assert.That(result.Findings, Has.All.Property("Kind").EqualTo("sidecar-fell"));
         Assert.That(result.Findings, Is.Not.Empty);
@@ -178,7 +181,9 @@ internal sealed class SidecarCheckerTests
         var last = new Disk("n1").With(Path, RealNode.Sidecar, Private);
         RunEvent[] events = [new(1, RunEventKind.Tampered, StartReason.WipedSidecar, ["n1"], null), new(2, RunEventKind.Healed, "healed", [], null)];
 
-        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek) with { Timeline = [.. events] }, CancellationToken.None);
+        var result = new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [],
+            kek: RealNode.Kek) with
+        { Timeline = [.. events] }, CancellationToken.None);
 
         Assert.That(result.Verdict, Is.EqualTo(verdict));
     }
@@ -192,7 +197,9 @@ internal sealed class SidecarCheckerTests
         var last = new Disk("n1").With(Path, RealNode.Sidecar, Private);
         RunEvent[] events = [new(1, RunEventKind.RolloutBegin, step, [], null), new(1, RunEventKind.RolloutEnd, step, [], $"{outcome}: ."), new(2, RunEventKind.Healed, "healed", [], null)];
 
-        Assert.That(new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [], kek: RealNode.Kek) with { Timeline = [.. events] }, CancellationToken.None).Verdict, Is.EqualTo(verdict));
+        Assert.That(new SidecarChecker().Check(TestRun.Of([earlier.Image, last.Image], [],
+            kek: RealNode.Kek) with
+        { Timeline = [.. events] }, CancellationToken.None).Verdict, Is.EqualTo(verdict));
     }
 
     /// <summary>Seed 1 of resync-forgets-keys: the node ended by itself before its sidecar could be captured.</summary>

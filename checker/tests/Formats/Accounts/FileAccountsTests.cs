@@ -121,7 +121,8 @@ internal sealed class FileAccountsTests
     [Test]
     public void A_field_whose_name_or_time_is_no_text_is_not_accounted_for([Values("\"?\":1", "\"\\ud800\":1", "\"created\":\"2026-01-02\\ud800\"")] string field)
     {
-        var file = FileOf([.. Encoding.Latin1.GetBytes("{" + field.Replace('?', 'ÿ') + ","), .. RealNode.Sidecar[1..]], "keys.json");
+        var file = FileOf(
+            [.. Encoding.Latin1.GetBytes("{" + field.Replace('?', 'ÿ') + ","), .. RealNode.Sidecar[1..]], "keys.json");
 
         Assert.That(Listed(FileAccounts.Of(ImageOf(), file).Parsed.Gaps(file.Length)), Is.EqualTo($"(1, {1 + field.Length})"));
     }
