@@ -21,8 +21,7 @@ internal static class PreparedTransactions
             .Select(group => group.Run.Disks[0])
             .Select(disk => disk with
             {
-                Files = disk.Files.RemoveAll(
-                file => Places.Of(file.KnownPath) != Place.Store)
+                Files = disk.Files.RemoveAll(file => Places.Of(file.KnownPath) != Place.Store),
             })
             .SelectMany(disk => ReplicaStates.Of(disk, new AuditNotes()))
             .Sum(CountLocks);
