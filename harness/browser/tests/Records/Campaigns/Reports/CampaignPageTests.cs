@@ -86,7 +86,7 @@ internal sealed class CampaignPageTests
         Assert.That(await page.InnerTextAsync("header"), Does.Contain("Do not release").And.Contain("d9a031d"));
         Assert.That(await page.InnerTextAsync("#harm"), Does.Contain("is lost").And.Contain("cleartext"));
         Assert.That(await page.Locator("#writes-resume a").AllInnerTextsAsync(), Is.EqualTo(["U-09"]));
-        Assert.That(await page.Locator("#harm a[href='#issue-U-05'], #issue-U-05").CountAsync(), Is.EqualTo(2));
+        Assert.That(await page.Locator("#harm a[href='#issue-U-18'], #issue-U-18").CountAsync(), Is.EqualTo(2));
         Assert.That(await page.InnerTextAsync("#failed"), Does.Contain(Markup));
         Assert.That(await page.Locator("script, [src], [href]:not([href^='#'])").CountAsync(), Is.Zero);
         foreach (var (width, height) in new[] { (1280, 640), (375, 740) })
@@ -97,9 +97,9 @@ internal sealed class CampaignPageTests
             Assert.That(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), Is.AtMost(width));
         }
 
-        Assert.That(await page.InnerTextAsync("#listed"), Does.Not.Contain("U-01"));
+        Assert.That(await page.InnerTextAsync("#listed"), Does.Not.Contain("U-33"));
         await page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Print });
-        Assert.That(await page.InnerTextAsync("#listed"), Does.Contain("U-01"));
+        Assert.That(await page.InnerTextAsync("#listed"), Does.Contain("U-33"));
         Assert.That(await page.IsVisibleAsync(".signature"));
         Assert.That(troubles, Is.Empty);
     }
