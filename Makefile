@@ -203,12 +203,12 @@ cost: build ## Check the cost of encryption, or of a change AGAINST its base; DU
 	  $(call option,--output,OUTPUT) $(call option,--defect,DEFECT) $(call switch,--no-encryption,NO_ENCRYPTION) \
 	  $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env))
 
-bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run, stored results and, if Chromium is installed, the web pages
+bench: build ## Benchmark the node, the checkers, the disk scan, the check of a run, stored results and, if Chromium is installed, the web pages; BASELINE=another elastickv-jepsen
 	@$(JEPSEN) bench node
 	@$(JEPSEN) bench scan
 	@$(JEPSEN) bench checkers
 	@$(JEPSEN) bench judge
-	@$(JEPSEN) bench audit
+	@$(JEPSEN) bench audit $(call option,--baseline,BASELINE)
 	@.ci/points-bench $(JEPSEN)
 	@rm -rf artifacts/bench/base-results
 	@for build in new known; do printf 'listed bugs of a %s stand-in: ' $$build; \

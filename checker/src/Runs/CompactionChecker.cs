@@ -54,7 +54,7 @@ internal sealed class CompactionChecker(ulong snapshotCount, ulong retained) : I
 
     /// <summary>Splits an image by Raft group, since each group has its own log indexes.</summary>
     private static IEnumerable<DiskImage> ByGroup(DiskImage image) =>
-        image.Files.GroupBy(file => Places.GroupOf(file.Path)).Select(files => image with { Files = [.. files] });
+        image.Files.GroupBy(file => Places.GroupOf(file.KnownPath)).Select(files => image with { Files = [.. files] });
 
     /// <summary>
     /// Lists the segments (<c>SEQUENCE-INDEX.wal</c>) or snapshots (<c>INDEX.fsm</c>) in one location, with the index

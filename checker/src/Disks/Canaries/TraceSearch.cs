@@ -17,8 +17,8 @@ internal sealed class TraceSearch
     /// </summary>
     private const int MostInterrupted = 1 << 13, MostDigested = 1 << 15;
 
-    private readonly InterruptedIndex _interrupted;
-    private readonly DigestIndex _digests;
+    private readonly InterruptedIndex? _interrupted;
+    private readonly DigestIndex? _digests;
 
     /// <summary>The traces that a client has put into a key itself.</summary>
     private readonly HashSet<(int Value, string? Trace)> _visible = [];
@@ -27,17 +27,18 @@ internal sealed class TraceSearch
     /// <param name="visible">The text that is never encrypted.</param>
     public TraceSearch(ImmutableArray<Marker> markers, PartSearch parts, IEnumerable<byte[]> visible)
     {
-        _interrupted = new InterruptedIndex(parts, Sample(parts.Members.Where(IsValue), MostInterrupted));
+        if (Sample(parts.Members.Where(IsValue), MostInterrupted) is [_, ..] members)
+            _interrupted = new InterruptedIndex(parts, members);
 
         // An SQS message's deduplication id is its SHA-256 by design, and a conditional value may be a message.
         var values = Sample(
             Enumerable.Range(0, markers.Length).Where(IsValue)
                 .Where(one => markers[one].Canary!.Type is not (CanaryType.Message or CanaryType.Conditional)),
             MostDigested);
-        _digests = new DigestIndex(2 * values.Count);
+        _digests = values.Count == 0 ? null : new DigestIndex(2 * values.Count);
         foreach (var value in values)
         {
-            _digests.Add(value, markers[value].Value.Span, "the SHA-256 of");
+            _digests!.Add(value, markers[value].Value.Span, "the SHA-256 of");
             if (!CanaryType.IsPart(markers[value].Canary!.Type))
                 _digests.Add(value, StringValue.Encode(markers[value].Value.Span), "the SHA-256 of the stored form of");
         }
@@ -52,8 +53,8 @@ internal sealed class TraceSearch
 
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> found)
     {
-        _interrupted.Search(text, found);
-        _digests.Search(text, found);
+        _interrupted?.Search(text, found);
+        _digests?.Search(text, found);
         if (_visible.Count > 0)
             found.RemoveAll(match => _visible.Contains((match.Value, match.Trace)));
     }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -11,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Carving;
 /// These are the audit's first two layers: <see cref="FileCarver"/> undoes containers and compression, and
 /// <see cref="EnvelopeFinder"/> finds and decrypts envelopes. Neither knows elastickv's rows, entries or file names.
 /// </remarks>
-internal sealed record CarvedFile(DiskImage Image, DiskFile File, ImmutableArray<CarvedEnvelope> Envelopes)
+internal sealed record CarvedFile(DiskImage Image, DiskFile File, EnvelopeList Envelopes)
 {
     public string Path => File.Path;
 
@@ -41,7 +40,7 @@ internal sealed record CarvedFile(DiskImage Image, DiskFile File, ImmutableArray
     public static CarvedFile Read(DiskImage image, DiskFile file, EnvelopeFinder finder)
     {
         string? failure = null;
-        finder.Found.Clear();
+        finder.Found = [];
         try
         {
             if (finder.HasKeys)
@@ -52,6 +51,6 @@ internal sealed record CarvedFile(DiskImage Image, DiskFile File, ImmutableArray
             failure = error.Message;
         }
 
-        return new(image, file, [.. finder.Found]) { Failure = failure };
+        return new(image, file, finder.Found) { Failure = failure };
     }
 }

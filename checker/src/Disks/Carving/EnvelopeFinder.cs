@@ -41,7 +41,7 @@ internal sealed class EnvelopeFinder(KeyRing ring, ValueSearch values, bool keep
     private int _rightGuesses;
 
     /// <summary>Every envelope, and the rare bytes that only look like a header.</summary>
-    public List<CarvedEnvelope> Found { get; } = [];
+    public EnvelopeList Found { get; set; } = [];
 
     public bool HasKeys => _keys.Count > 0;
 

@@ -36,7 +36,7 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
             : TableFile.IsTable(file) ? ReadTable
             : LogFile.IsLog(file) || RowSources.IsPebbleLog(file) ? ReadLog
             : SqlitePages.IsDatabase(file) ? ReadDatabase : null;
-        var (from, raw) = (0L, new List<int>());
+        var (from, raw) = (0L, new List<(int First, int Count)>());
         var isLoose = container is not null || file.Name.Contains("-wal", StringComparison.Ordinal);
         try
         {
@@ -59,8 +59,10 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
             Search(file, stream, Math.Min(file.Length, end + Envelope.TagSize), start, raw);
         }
 
-        if (isLoose || finder.Found.Count > before + raw.Count)
-            raw.ForEach(at => finder.Found[at] = finder.Found[at] with { IsLoose = true });
+        if (!isLoose && finder.Found.Count == before + raw.Sum(range => range.Count))
+            return;
+        foreach (var at in raw.SelectMany(range => Enumerable.Range(range.First, range.Count)))
+            finder.Found[at] = finder.Found[at] with { IsLoose = true };
     }
 
     void IRunVisitor.Text(ReadOnlySpan<byte> run, int offset)
@@ -145,7 +147,7 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
 
     /// <summary>Searches a stream up to an offset, in windows that grow if an envelope needs it.</summary>
     /// <param name="raw">Receives the indexes of the envelopes that are found without decoding.</param>
-    private void Search(DiskFile file, Stream stream, long end, long start, List<int> raw)
+    private void Search(DiskFile file, Stream stream, long end, long start, List<(int First, int Count)> raw)
     {
         var (origin, from, size) = (stream.Position, 0, WindowSize);
         for (var isLast = false; !isLast;)
@@ -158,11 +160,7 @@ internal sealed class FileCarver(DiskImage image, DiskFile whole, EnvelopeFinder
             isLast = window.Length < size;
             var before = finder.Found.Count;
             var done = finder.Search(window, from, isLast, Locate(start, origin), step: _depth == 0 ? 1 : 0);
-            raw.AddRange(Enumerable.Range(before, finder.Found.Count - before));
-
-            // Doubling the list again and again would take three times its memory.
-            if (origin == 0 && done > WindowSize / 2)
-                finder.Found.EnsureCapacity((int)Math.Min(1 << 22, before + (raw.Count * end / done * 1.05)));
+            raw.Add((before, finder.Found.Count - before));
             if (done > from)
                 SearchInside(file, window[from..], done - from, origin + from, start);
             ArrayPool<byte>.Shared.Return(buffer);

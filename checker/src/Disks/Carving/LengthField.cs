@@ -18,7 +18,8 @@ internal readonly record struct LengthField(int Width, int Bits, bool IsBigEndia
     /// <summary>Returns the length that the last bytes hold, or -1 if they cannot be such a field.</summary>
     public int ReadAtEnd(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length < Width)
+        // The highest byte rules out most guesses at once.
+        if (bytes.Length < Width || (Width * Bits >= 32 && bytes[IsBigEndian ? ^Width : ^1] > Longest >> 24))
             return -1;
         var length = 0L;
         for (var place = 0; place < Width; place++)

@@ -32,7 +32,7 @@ internal sealed class FileClaims(AuditNotes notes)
     {
         unlisted = 0;
         var path = $"{ListedPaths.FolderOf(file)}/{file.Name}";
-        var disk = (image.QualifiedNode, image.Label, Places.GroupOf(path));
+        var disk = (image.QualifiedNode, image.Label, Places.GroupOf(file.KnownPath));
         if (ListedPaths.Find(Topic.File, path) is not { } line)
         {
             if (ListedPaths.Generalize(image, path) is not { } name || !FolderMarks.HasAny(image))

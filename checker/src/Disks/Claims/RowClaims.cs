@@ -69,7 +69,7 @@ internal sealed class RowClaims(AuditNotes notes)
     /// Adds the size of a row's value and key suffix, which can hold data too, and returns the total.
     /// </summary>
     private static long AddSize(MetadataSize size, RowSource source, StoredRow row, string prefix) => size.Add(
-        (source.Image.QualifiedNode, source.Image.Label, Places.GroupOf(source.File.Path)),
+        (source.Image.QualifiedNode, source.Image.Label, Places.GroupOf(source.File.KnownPath)),
         Encoding.Latin1.GetString(row.Key.Span),
         row.Key.Length - prefix.Length + row.Value.Length);
 

@@ -36,7 +36,7 @@ internal sealed class AddedStores(RunRecord run, Lazy<RowAuditor> rows, AuditNot
             var line = ListedPaths.StoreOf(file) is { } folder ? ListedPaths.Find(Topic.Store, folder) : null;
             DiskWalk.Guard(image, line?.Place is null ? new AuditNotes() : notes, file.Path, () =>
             {
-                if (Open(image, file) is { } source)
+                if (Open(image, file) is { } source && (line?.Place is not null || Cutover.Value is not null))
                     CheckFile(source, line?.Place is null ? null : line);
             });
         }
@@ -72,7 +72,7 @@ internal sealed class AddedStores(RunRecord run, Lazy<RowAuditor> rows, AuditNot
             notes.NotApplicable("added-stores", $"the rows of {line.Citation} were not compared with a log or replica");
             notes.Unreadable(source.Image, source.File.Path, source.Damage);
         }
-        else if (foreign > MetadataSize.Harmless && Cutover.Value is not null)
+        else if (foreign > MetadataSize.Harmless)
         {
             Doubt(source, $"has {foreign} bytes in rows of an unknown form, outside any envelope");
         }

@@ -86,7 +86,7 @@ internal sealed class RaftGroups
         return isFound;
     }
 
-    private static ulong? GroupOf(DiskFile file) => Places.GroupOf(file.Path);
+    private static ulong? GroupOf(DiskFile file) => Places.GroupOf(file.KnownPath);
 
     private static RunRecord Reduce(RunRecord run, Func<DiskFile, bool> isKept) =>
         run with { Disks = [.. run.Disks.Select(image => Reduce(image, isKept))] };

@@ -48,7 +48,8 @@ internal sealed class KeyHistory
     public void AddLog(DiskImage image, KeyRing ring)
     {
         var log = image.Files.Where(file => Places.Of(file.KnownPath) == Place.RaftLog)
-            .GroupBy(file => Places.GroupOf(file.Path) ?? 1).Where(group => group.Key > 0).MinBy(group => group.Key);
+            .GroupBy(file => Places.GroupOf(file.KnownPath) ?? 1)
+            .Where(group => group.Key > 0).MinBy(group => group.Key);
         if (log is null)
             return;
         var segments = image with { Files = [.. log] };

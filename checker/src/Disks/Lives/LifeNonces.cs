@@ -18,8 +18,9 @@ internal sealed record LifeNonces(ImmutableArray<CarvedFile> Earlier, ImmutableA
         var (known, latest) = (All.Select(Identify).ToHashSet(), new List<CarvedFile>());
         foreach (var (image, file, envelopes) in disk)
         {
-            var added = envelopes.RemoveAll(one => (!one.IsOpened && one.Values.IsEmpty) || !known.Add(Identify(one)));
-            if (!added.IsEmpty)
+            EnvelopeList added =
+                [.. envelopes.Where(one => (one.IsOpened || !one.Values.IsEmpty) && known.Add(Identify(one)))];
+            if (added.Count > 0)
                 latest.Add(new(new DiskImage(image.Node, "this step", []), DiskFile.Of(file.Path, []), added));
         }
 

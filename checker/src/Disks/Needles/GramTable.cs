@@ -42,15 +42,9 @@ internal sealed class GramTable
     /// <summary>The right shift that turns a hash into an index into <c>Filter</c>.</summary>
     public int FilterShift => _filterShift;
 
-    /// <summary>Checks whether a hash may be in the table, by testing three bits of its Bloom filter word.</summary>
+    /// <summary>Checks whether a hash may be in the table, by testing six bits of its Bloom filter word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool MayHold(ulong word, ulong hash) => (FirstBits(hash) & ~word) == 0;
-
-    /// <summary>
-    /// Tests three more Bloom filter bits, to reject false positives of <see cref="MayHold"/> before a table lookup.
-    /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool PassesSecondFilter(ulong word, ulong hash) => (SecondBits(hash) & ~word) == 0;
+    public static bool MayHold(ulong word, ulong hash) => (Bits(hash) & ~word) == 0;
 
     /// <summary>
     /// The total number of slots probed by insertions. It stays near the entry count even if many share a hash.
@@ -86,8 +80,7 @@ internal sealed class GramTable
 
                 for (var i = 0; i < count; i++)
                 {
-                    var word = filter[hashes[i] >> shift];
-                    if (MayHold(word, hashes[i]) && PassesSecondFilter(word, hashes[i]))
+                    if (MayHold(filter[hashes[i] >> shift], hashes[i]))
                         probe.Verify(text, places[i], hashes[i]);
                 }
             }
@@ -97,7 +90,7 @@ internal sealed class GramTable
     /// <summary>Adds a number, which must be less than 2^31 and not 0.</summary>
     public void Add(ulong hash, uint number)
     {
-        _filter[hash >> _filterShift] |= FirstBits(hash) | SecondBits(hash);
+        _filter[hash >> _filterShift] |= Bits(hash);
         ref var slot = ref Slot(hash);
         var link = number;
         if (slot != 0)
@@ -159,9 +152,8 @@ internal sealed class GramTable
         return ref _slots[at];
     }
 
+    /// <summary>Rotates three pairs of bits, which is as selective as six shifts, and half the work.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static ulong FirstBits(ulong hash) => (1UL << (int)(hash >> 12)) | (1UL << (int)(hash >> 18)) | (1UL << (int)(hash >> 24));
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static ulong SecondBits(ulong hash) => (1UL << (int)(hash >> 30)) | (1UL << (int)(hash >> 36)) | (1UL << (int)hash);
+    private static ulong Bits(ulong hash) => ulong.RotateLeft(1 | (1 << 7), (int)(hash >> 20))
+        | ulong.RotateLeft(1 | (1 << 18), (int)(hash >> 26)) | ulong.RotateLeft(1 | (1 << 29), (int)(hash >> 32));
 }

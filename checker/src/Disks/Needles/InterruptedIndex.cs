@@ -24,8 +24,8 @@ internal sealed class InterruptedIndex
     private readonly PartSearch _parts;
     private readonly SeedTable _seeds;
 
-    /// <summary>1 for each byte that a value has, and 0 for the others.</summary>
-    private readonly byte[] _isLetter = new byte[256];
+    /// <summary>The bytes that the values have.</summary>
+    private readonly ByteSieve _letters = new();
 
     /// <param name="members">The indexes of the values to search for, among those that <c>parts</c> has.</param>
     public InterruptedIndex(PartSearch parts, List<int> members)
@@ -37,7 +37,7 @@ internal sealed class InterruptedIndex
             for (var seed = 0; seed < SeedsPerValue; seed++)
                 _seeds.Add(head[(FirstSeed(head) + seed)..], (value * SeedsPerValue) + seed);
             foreach (var letter in head)
-                _isLetter[letter] = 1;
+                _letters.Add(letter);
         }
     }
 
@@ -45,7 +45,7 @@ internal sealed class InterruptedIndex
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {
         var room = ArrayPool<byte>.Shared.Rent(text.Length);
-        var letters = room.AsSpan(0, KeepLetters(text, room));
+        var letters = room.AsSpan(0, _letters.Keep(text, room));
         var place = (Letter: -1, Position: -1);
         for (var position = 0; _seeds.Find(letters, ref position, 1) is not 0 and var cursor; position++)
         {
@@ -114,26 +114,12 @@ internal sealed class InterruptedIndex
     private ReadOnlySpan<byte> Head(int value) =>
         _parts.Values[value].Span[..Math.Min(_parts.Values[value].Length, NeedleIndex.MaximumNeedle)];
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private int KeepLetters(ReadOnlySpan<byte> text, Span<byte> letters)
-    {
-        var length = 0;
-        ReadOnlySpan<byte> isLetter = _isLetter.AsSpan(0, 256);
-        foreach (var one in text)
-        {
-            letters[length] = one;
-            length += isLetter[one];
-        }
-
-        return length;
-    }
-
     /// <summary>Returns the position of a text's n-th letter, counting from the last <c>place</c> found.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private int Locate(ReadOnlySpan<byte> text, int letter, ref (int Letter, int Position) place)
     {
         for (var step = Math.Sign(letter - place.Letter); place.Letter != letter;)
-            place.Letter += step * _isLetter[text[place.Position += step]];
+            place.Letter += step * _letters.Count(text[place.Position += step]);
         return place.Position;
     }
 }

@@ -97,8 +97,7 @@ internal sealed class PeakIndex : INeedleSearch
             for (var i = 0; i < count; i++)
             {
                 var hash = hashes[i];
-                var word = filter[hash >> shift];
-                if (GramTable.MayHold(word, hash) && GramTable.PassesSecondFilter(word, hash))
+                if (GramTable.MayHold(filter[hash >> shift], hash))
                     VerifyHit(text, positions[i], hash, matches);
             }
         }

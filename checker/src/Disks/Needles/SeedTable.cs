@@ -30,8 +30,7 @@ internal sealed class SeedTable(long entries)
         for (var at = position; at <= last; at += stride)
         {
             var hash = Hash(Unsafe.ReadUnaligned<uint>(ref Unsafe.Add(ref start, at)));
-            var word = filter[hash >> shift];
-            if (!GramTable.MayHold(word, hash) || !GramTable.PassesSecondFilter(word, hash))
+            if (!GramTable.MayHold(filter[hash >> shift], hash))
                 continue;
             position = at;
             if (_table.Find(hash) is not 0 and var cursor)

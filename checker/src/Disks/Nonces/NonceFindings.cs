@@ -63,7 +63,7 @@ internal sealed class NonceFindings(RunRecord run, KeyRing ring)
             _withKeys[use.File] = named = CarvedFile.Read(use.File.Image, use.File.File, finder);
         }
 
-        return named.Envelopes.Length == use.File.Envelopes.Length ? use with { File = named } : use;
+        return named.Envelopes.Count == use.File.Envelopes.Count ? use with { File = named } : use;
     }
 
     /// <summary>Returns the writes of an envelope's values, or else the latest ones of its row's key.</summary>

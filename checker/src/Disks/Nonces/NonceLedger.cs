@@ -18,32 +18,34 @@ internal sealed class NonceLedger
     /// <summary>Damage may change envelopes where no checksum shows it, but not this many, and one in ten.</summary>
     private const int ManyChanged = 3, ShareOfChanged = 10;
 
-    private readonly HashSet<NonceUse> _first = new(new SameNonce());
+    private readonly IReadOnlyList<CarvedFile> _files;
+    private readonly int _most;
+
+    /// <summary>
+    /// A hash table of each nonce's first use, in less than half the memory of a set. Files count from 1 here, so that
+    /// a free slot is zero.
+    /// </summary>
+    private readonly (int File, int Index)[] _first;
 
     /// <param name="most">How many nonces are kept.</param>
     public NonceLedger(IReadOnlyList<CarvedFile> files, int most = MaximumNonces)
     {
-        _first.EnsureCapacity(Math.Min(most, files.Select(file => file.Envelopes.Length).DefaultIfEmpty().Max()));
+        (_files, _most) = (files, most);
+        _first = new (int, int)[(Math.Min(most, files.Sum(file => (long)file.Envelopes.Count)) * 3 / 2) + 1];
 
         // An envelope that opens is the best witness, so those come first.
-        foreach (var use in files.SelectMany(NonceUse.In).Where(use => use.Envelope.IsOpened))
-            Add(use, most);
-        foreach (var file in files)
+        for (var number = 0; number < files.Count; number++)
+            AddAll(number, areOpened: true);
+        foreach (var (number, file) in files.Index())
         {
-            var changed = new List<(NonceUse First, NonceUse Second)>();
-            foreach (var use in NonceUse.In(file).Where(use => !use.Envelope.IsOpened))
-            {
-                if (Add(use, most) is { } first && !use.Envelope.IsLoose)
-                    changed.Add((first, use));
-            }
-
-            var isSystematic = changed.Count >= Math.Max(ManyChanged, file.Envelopes.Length / ShareOfChanged);
+            var changed = AddAll(number, areOpened: false);
+            var isSystematic = changed.Count >= Math.Max(ManyChanged, file.Envelopes.Count / ShareOfChanged);
             Suspects.AddRange(changed.Where(pair => isSystematic || pair.Second.Envelope.IsWhole));
         }
     }
 
     /// <summary>The number of distinct nonces that a tag or a value shows to be genuine.</summary>
-    public int Count => _first.Count;
+    public int Count { get; private set; }
 
     /// <summary>The number of nonces not recorded because the limit was reached.</summary>
     public long Dropped { get; private set; }
@@ -65,21 +67,37 @@ internal sealed class NonceLedger
             && (isMoved || same.Position == value.Position)));
     }
 
+    /// <returns>The uses that differ from their nonce's first, although nothing proves a reuse.</returns>
+    private List<(NonceUse First, NonceUse Second)> AddAll(int file, bool areOpened)
+    {
+        var changed = new List<(NonceUse First, NonceUse Second)>();
+        for (var use = new NonceUse(_files[file], 0); use.Index < use.File.Envelopes.Count;
+            use = use with { Index = use.Index + 1 })
+        {
+            if (use.Envelope.IsOpened == areOpened && Add(file, use) is { } first && !use.Envelope.IsLoose)
+                changed.Add((first, use));
+        }
+
+        return changed;
+    }
+
     /// <summary>Records a use. Returns the nonce's first use if the two differ, but nothing proves a reuse.</summary>
-    private NonceUse? Add(NonceUse use, int most)
+    private NonceUse? Add(int file, NonceUse use)
     {
         ref readonly var second = ref use.Envelope;
-        if (!_first.TryGetValue(use, out var known))
+        ref var slot = ref FindSlot(second);
+        if (slot.File == 0)
         {
             if (second is { IsOpened: false, Values.IsEmpty: true })
                 return null;
-            if (_first.Count < most)
-                _first.Add(use);
+            if (Count < _most)
+                (slot, Count) = ((file + 1, use.Index), Count + 1);
             else
                 Dropped++;
             return null;
         }
 
+        var known = new NonceUse(_files[slot.File - 1], slot.Index);
         ref readonly var first = ref known.Envelope;
         var isCopy = second.IsOpened
             ? first.Tag == second.Tag
@@ -97,11 +115,18 @@ internal sealed class NonceLedger
         return hasOtherTag || first.Head != second.Head ? known : null;
     }
 
-    private sealed class SameNonce : IEqualityComparer<NonceUse>
+    /// <summary>Returns the slot of an envelope's key and nonce, or the free one that they would get.</summary>
+    private ref (int File, int Index) FindSlot(in CarvedEnvelope envelope)
     {
-        public bool Equals(NonceUse x, NonceUse y) =>
-            x.Envelope.Nonce == y.Envelope.Nonce && x.Envelope.Key.Fingerprint == y.Envelope.Key.Fingerprint;
+        var (nonce, key) = (envelope.Nonce, envelope.Key.Fingerprint);
+        var at = (uint)HashCode.Combine(nonce, (int)key) % _first.Length;
+        for (; _first[at] is (> 0 and var file, var index); at = (at + 1) % _first.Length)
+        {
+            ref readonly var known = ref _files[file - 1].Envelopes[index];
+            if (known.Nonce == nonce && known.Key.Fingerprint == key)
+                break;
+        }
 
-        public int GetHashCode(NonceUse use) => use.Envelope.Nonce.GetHashCode() ^ (int)use.Envelope.Key.Fingerprint;
+        return ref _first[at];
     }
 }

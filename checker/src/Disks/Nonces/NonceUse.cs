@@ -9,7 +9,7 @@ internal readonly record struct NonceUse(CarvedFile File, int Index)
 {
     private const int LongestShownValue = 48;
 
-    public ref readonly CarvedEnvelope Envelope => ref File.Envelopes.ItemRef(Index);
+    public ref readonly CarvedEnvelope Envelope => ref File.Envelopes[Index];
 
     /// <summary>The key of its row without the version, or as it is stored if no reader knows its encoding.</summary>
     public byte[]? RowKey => Envelope.StoredKey is not { } stored ? null
@@ -18,7 +18,7 @@ internal readonly record struct NonceUse(CarvedFile File, int Index)
             : stored;
 
     public static IEnumerable<NonceUse> In(CarvedFile file) =>
-        Enumerable.Range(0, file.Envelopes.Length).Select(index => new NonceUse(file, index));
+        Enumerable.Range(0, file.Envelopes.Count).Select(index => new NonceUse(file, index));
 
     /// <summary>Says where two envelopes with one nonce are, and what each of them holds.</summary>
     public static string DescribeReuse(NonceUse first, NonceUse second) =>

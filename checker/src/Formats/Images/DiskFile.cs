@@ -34,6 +34,9 @@ public sealed record DiskFile(string Path, long Length, Func<Stream> Open)
     /// <summary>The path by which its role is told: its own, unless it was recognized under another name.</summary>
     internal string KnownPath { get => field ?? Path; init; }
 
+    /// <summary>The <see cref="Name"/> by which its role is told.</summary>
+    internal string KnownName => KnownPath == Path ? Name : KnownPath[(KnownPath.LastIndexOf('/') + 1)..];
+
     /// <summary>What is unknown about its rows or entries, if the readers of those have failed their control.</summary>
     internal Unlisted? UnknownFormat { get; init; }
 

@@ -17,7 +17,7 @@ internal sealed class FileCursor : IDisposable
     public FileCursor(DiskFile file)
     {
         _file = file.Open();
-        _stream = new BufferedStream(_file, 1 << 16);
+        _stream = new BufferedStream(_file, (int)Math.Clamp(file.Length, 1 << 10, 1 << 16));
         _length = _stream.CanSeek ? _stream.Length : file.Length;
     }
 
@@ -51,7 +51,7 @@ internal sealed class FileCursor : IDisposable
     /// </summary>
     public bool OnlyZerosLeft()
     {
-        var buffer = new byte[1 << 16];
+        Span<byte> buffer = stackalloc byte[1 << 14];
         foreach (var (start, end) in DataExtents.Of(_file, _length, Position))
         {
             if (start > Position)
@@ -59,7 +59,7 @@ internal sealed class FileCursor : IDisposable
             while (Position < end && _stream.Read(buffer) is > 0 and var read)
             {
                 Position += read;
-                if (buffer.AsSpan(0, read).ContainsAnyExcept((byte)0))
+                if (buffer[..read].ContainsAnyExcept((byte)0))
                     return false;
             }
         }

@@ -11,7 +11,9 @@ namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : IDisposable
 {
     private const int FooterSize = 4;
-    private const int Piece = 1 << 20;
+
+    /// <summary>Small enough to stay off the heap for large objects.</summary>
+    private const int Piece = 1 << 16;
 
     private readonly FileCursor _file = new(file);
     private uint _crc;

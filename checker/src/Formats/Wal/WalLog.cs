@@ -16,8 +16,8 @@ internal sealed class WalLog
         Files = [.. image.Files
             .Where(file => file.KnownPath.Contains($"/{DataPaths.Wal}/", StringComparison.Ordinal)
                 || file.KnownPath.StartsWith($"{DataPaths.Wal}/", StringComparison.Ordinal))
-            .Where(file => file.Name.EndsWith(DataPaths.SegmentExtension, StringComparison.Ordinal))
-            .OrderBy(file => file.Path, StringComparer.Ordinal)];
+            .Where(file => file.KnownName.EndsWith(DataPaths.SegmentExtension, StringComparison.Ordinal))
+            .OrderBy(file => file.KnownPath, StringComparer.Ordinal)];
         _segments = [.. Files.Select(file => new WalSegment(file))];
     }
 

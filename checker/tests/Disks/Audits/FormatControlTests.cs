@@ -115,6 +115,21 @@ internal sealed class FormatControlTests
     }
 
     [Test]
+    public void Segments_under_other_names_are_the_log([Values("wal", "journal")] string folder, [Values] bool hasCopy)
+    {
+        var segment = _cluster["n1"].Image("final").Files[0];
+        if (hasCopy)
+            _cluster["n1"].Extra["data/n1/kept-for-support/1.seg"] = segment.ReadContent().ToArray();
+        var renamed = Rename(_cluster.Run(), path => path.Replace("/wal/", $"/{folder}/", StringComparison.Ordinal)
+            .Replace(segment.Name, "1.seg", StringComparison.Ordinal));
+
+        var (kinds, off) = Audit(renamed);
+
+        Assert.That(kinds, hasCopy ? Does.Contain("canary-leak") : Is.Empty);
+        Assert.That(off, Is.EqualTo(BlindChecks.KnownFiles));
+    }
+
+    [Test]
     public void Cleartext_in_a_renamed_snapshot_keeps_the_signature_of_snapshots()
     {
         _cluster["n1"].Extra["data/n1/fsm-snap/0000000000000002.fsm"] = _cluster.Canaries[^1].Value.ToArray();
@@ -145,6 +160,16 @@ internal sealed class FormatControlTests
             [.. body, .. ForgedSnapshot.Big(Checker.Formats.Bytes.Crc32C.Update(0, body))];
 
         Assert.That(Audit(_cluster.Run()), Is.EqualTo((kinds, BlindChecks.SnapshotRows)));
+    }
+
+    [Test]
+    public void One_entry_of_an_unknown_type_names_the_comparison_with_the_log_as_not_tested()
+    {
+        var index = _cluster["n1"].Log.First(entry => entry.Data is [1, _, _, _, _, _, _, _, _, 0, ..]).Index;
+        foreach (var entry in _cluster.Nodes.SelectMany(node => node.Log).Where(entry => entry.Index == index))
+            entry.Data = [.. entry.Data[..9], 0x7E, .. entry.Data[10..]];
+
+        Assert.That(Audit(_cluster.Run()), Is.EqualTo(("", BlindChecks.LoggedRows)));
     }
 
     [Test]

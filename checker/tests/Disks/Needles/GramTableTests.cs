@@ -55,8 +55,9 @@ internal sealed class GramTableTests
         var strangers = Enumerable.Range(0, 5000).Select(_ => Next()).ToList();
 
         Assert.That(table.Filter, Has.Length.EqualTo(256));
-        Assert.That(strangers.Count(hash => GramTable.MayHold(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
-        Assert.That(strangers.Count(hash => GramTable.PassesSecondFilter(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
+        Assert.That(
+            strangers.Count(hash => GramTable.MayHold(table.Filter[hash >> table.FilterShift], hash)),
+            Is.LessThan(5000 / 100));
     }
 
     [Test]

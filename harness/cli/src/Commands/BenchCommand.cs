@@ -150,14 +150,28 @@ internal static class BenchCommand
             Description = "Number of rows in the smaller backup.",
             DefaultValueFactory = _ => 200_000,
         };
-        var command = new Command("audit", "Measure the audit of a backup, and of one ten times its size.") { rows };
+        var baseline = new Option<string>("--baseline")
+        {
+            Description = "The elastickv-jepsen program of another version, to compare with.",
+            HelpName = "FILE",
+        };
+        var command = new Command("audit", "Measure the audit of a backup, and of one ten times its size.")
+        {
+            rows, baseline,
+        };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var count = InRange(parsed.GetRequiredValue(rows), MaxRows, rows.Name);
-            await new AuditBench(parsed.InvocationConfiguration.Output).RunAsync(count, cancellationToken);
+            var other = parsed.GetValue(baseline) is { Length: > 0 } path ? Path.GetFullPath(path) : null;
+            if (other is not null && !IsProgram(other))
+                throw new BadInputException($"--baseline {other} is not a program: pass an elastickv-jepsen file.");
+            await new AuditBench(parsed.InvocationConfiguration.Output, other).RunAsync(count, cancellationToken);
             return ExitCode.Valid;
         });
         return command;
+
+        static bool IsProgram(string path) => File.Exists(path)
+            && (OperatingSystem.IsWindows() || File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute));
     }
 
     private static Command CreateSecondCheck()

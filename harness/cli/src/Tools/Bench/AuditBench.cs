@@ -13,7 +13,8 @@ namespace Elastickv.Jepsen.Cli.Tools.Bench;
 /// <summary>
 /// Measures how the time and memory of <c>audit</c> scale with an encrypted snapshot inside a <c>.tar.zst</c>.
 /// </summary>
-internal sealed class AuditBench(TextWriter output)
+/// <param name="baseline">Another version of the suite, which audits the same archives, or null.</param>
+internal sealed class AuditBench(TextWriter output, string? baseline)
 {
     private const int ValueSize = 100;
 
@@ -24,11 +25,18 @@ internal sealed class AuditBench(TextWriter output)
         output.WriteLine($"{MachineLoad.Now()}; timings are reliable only on an idle machine");
         var small = await MeasureAsync(rows, cancellationToken);
         var large = await MeasureAsync(10 * rows, cancellationToken);
-        output.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"at 10 x the size, audit takes {large.Time / small.Time:0.0} x the time "
-            + $"and {large.PeakBytes / small.PeakBytes:0.00} x the memory"));
+        output.WriteLine($"at 10 x the size, audit takes {Compare(large, small)}");
     }
+
+    private static string Compare(MeasuredCommand one, MeasuredCommand other) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{one.Time / other.Time:0.00} x the time, {one.Processor / other.Processor:0.00} x the CPU time "
+        + $"and {one.PeakBytes / other.PeakBytes:0.00} x the memory");
+
+    private static string Describe(MeasuredCommand audit) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"exit code {audit.ExitCode}, {audit.Time.TotalSeconds:0.0} s, {audit.Processor.TotalSeconds:0.0} CPU s, "
+        + $"{audit.PeakBytes / (1 << 20):0} MiB");
 
     private async Task<MeasuredCommand> MeasureAsync(int rows, CancellationToken cancellationToken)
     {
@@ -41,12 +49,18 @@ internal sealed class AuditBench(TextWriter output)
         await using (var packed = new ZstandardStream(File.Create(archive), CompressionLevel.Fastest))
             await TarFile.CreateFromDirectoryAsync(backup, packed, includeBaseDirectory: false, cancellationToken);
 
-        var audit =
-            await MeasuredCommand.RunAsync(["audit", "--disk", $"n1={archive}", "--kek", kek], cancellationToken);
+        string[] arguments = ["audit", "--disk", $"n1={archive}", "--kek", kek];
+        var audit = await MeasuredCommand.RunAsync(arguments, cancellationToken);
         output.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"  {rows} encrypted rows in an archive of {new FileInfo(archive).Length >> 20} MiB: exit code "
-            + $"{audit.ExitCode}, {audit.Time.TotalSeconds:0.0} s, {audit.PeakBytes / (1 << 20):0} MiB"));
+            $"  {rows} encrypted rows in an archive of {new FileInfo(archive).Length >> 20} MiB: {Describe(audit)}"));
+        if (baseline is not null)
+        {
+            var other = await MeasuredCommand.RunAsync(arguments, cancellationToken, baseline);
+            output.WriteLine($"    the baseline: {Describe(other)}");
+            output.WriteLine($"    this version takes {Compare(audit, other)}");
+        }
+
         return audit;
     }
 

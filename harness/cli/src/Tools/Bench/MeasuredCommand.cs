@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
@@ -8,30 +9,52 @@ internal sealed record MeasuredCommand(TimeSpan Time, double PeakBytes, int Exit
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
+    /// <summary>Its CPU time at the last poll, which other load changes less than <see cref="Time"/>.</summary>
+    public TimeSpan Processor { get; init; }
+
     /// <summary>Runs and measures a command. Its temporary files are removed even if it is killed.</summary>
-    public static async Task<MeasuredCommand> RunAsync(string[] arguments, CancellationToken cancellationToken)
+    /// <param name="program">Another version of the suite, or null for this one.</param>
+    public static async Task<MeasuredCommand> RunAsync(
+        string[] arguments, CancellationToken cancellationToken, string? program = null)
     {
         using var temporary = TemporaryFolder.Create("bench-command");
         var start = Stopwatch.GetTimestamp();
-        using var process = Process.Start(new ProcessStartInfo(Environment.ProcessPath!, arguments)
+        using var process = Process.Start(new ProcessStartInfo(program ?? Environment.ProcessPath!, arguments)
         {
             RedirectStandardOutput = true,
             UseShellExecute = false,
             Environment = { ["TMPDIR"] = temporary.Path },
         })!;
-        var peak = 0L;
+        var (peak, processor) = (0L, TimeSpan.Zero);
         try
         {
             var printed = process.StandardOutput.ReadToEndAsync(cancellationToken);
             while (await Task.WhenAny(printed, Task.Delay(PollInterval, cancellationToken)) != printed)
+            {
                 peak = Math.Max(peak, PeakMemory.Of(process.Id));
+                processor = ReadProcessor(process) ?? processor;
+            }
+
             await process.WaitForExitAsync(cancellationToken);
-            return new MeasuredCommand(Stopwatch.GetElapsedTime(start), peak, process.ExitCode);
+            return new(Stopwatch.GetElapsedTime(start), peak, process.ExitCode) { Processor = processor };
         }
         finally
         {
             process.Kill();
             await process.WaitForExitAsync(CancellationToken.None);
+        }
+    }
+
+    private static TimeSpan? ReadProcessor(Process process)
+    {
+        try
+        {
+            return process.TotalProcessorTime;
+        }
+        catch (Exception exception) when (exception is InvalidOperationException or Win32Exception)
+        {
+            // It has exited.
+            return null;
         }
     }
 }
