@@ -210,10 +210,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	@$(JEPSEN) bench judge
 	@$(JEPSEN) bench audit $(call option,--baseline,BASELINE)
 	@.ci/points-bench $(JEPSEN)
-	@rm -rf artifacts/bench/base-results
-	@for build in new known; do printf 'listed bugs of a %s stand-in: ' $$build; \
-	  $(JEPSEN) scenario rollout-quiet --driver process --store artifacts/bench --known-issues elastickv --accept-known \
-	  --node-env ELASTICKV_PROFILE=upstream | grep '^confirmed in' || echo 'none tried'; done
+	@.ci/confirm-bench $(JEPSEN)
 	@$(JEPSEN) rollout --seed 1 --driver process --store artifacts/bench --known-issues elastickv --accept-known \
 	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
 	@$(JEPSEN) bench second-check artifacts/bench/latest

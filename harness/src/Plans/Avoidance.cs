@@ -47,4 +47,23 @@ internal sealed record Avoidance
 
     /// <summary>Variables set in every node's environment.</summary>
     public ImmutableSortedDictionary<string, string> NodeEnv { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>Whether this changes no plan and no run.</summary>
+    internal bool IsEmpty => !ListParts().Any();
+
+    /// <summary>Checks whether this does all that another avoidance does, which must do something.</summary>
+    internal bool Includes(Avoidance? other) =>
+        other is { IsEmpty: false } && !other.ListParts().Except(ListParts()).Any();
+
+    private IEnumerable<(string Field, object Value)> ListParts() =>
+    [
+        .. List(nameof(Workarounds), Workarounds), .. List(nameof(Commands), Commands), .. List(nameof(Pairs), Pairs),
+        .. List(nameof(Names), Names), .. List(nameof(Settings), Settings), .. List(nameof(Faults), Faults),
+        .. List(nameof(NodeArgs), NodeArgs), .. List(nameof(NodeEnv), NodeEnv),
+        .. List<bool>(nameof(LeadersApart), LeadersApart ? [true] : []),
+        .. List<bool>(nameof(AcrossGroups), AcrossGroups ? [true] : []),
+    ];
+
+    private static IEnumerable<(string Field, object Value)> List<T>(string field, IEnumerable<T> values)
+        where T : notnull => values.Select(value => (field, (object)value));
 }

@@ -1,5 +1,7 @@
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
@@ -15,6 +17,17 @@ internal static class AvoidanceForecast
         from avoidance in plan.Settings.Avoid
         where Removes(plan with { Settings = plan.Settings with { Avoid = [avoidance] } }, step)
         select (step.Fault.Name, avoidance.Issue);
+
+    /// <summary>Checks whether a run with these faults and Raft groups could meet what is avoided.</summary>
+    public static bool Concerns(Avoidance avoidance, IReadOnlyList<Fault> faults, int groups) =>
+        !(avoidance with { Faults = [], Workarounds = [], LeadersApart = false, AcrossGroups = false }).IsEmpty
+        || (groups > 1 && (avoidance.LeadersApart || avoidance.AcrossGroups))
+        || avoidance.Faults.Any(rule => faults.Any(rule.SelectsKind))
+        || WorkaroundCatalogue.Create(avoidance).Any(workaround => workaround.IsNeededWith(faults));
+
+    /// <inheritdoc cref="Concerns(Avoidance, IReadOnlyList{Fault}, int)"/>
+    public static bool Concerns(Avoidance avoidance, Plan plan) => Concerns(
+        avoidance, [.. plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault)], plan.Settings.GroupCount);
 
     /// <summary>Formats a warning about faults excluded by known issues. Returns null if there are none.</summary>
     public static string? Describe(IEnumerable<(string Fault, string Issue)> removed)

@@ -68,7 +68,7 @@ internal sealed class LifeBugsTests
     [TestCase("lone, write, delete store", "U-24")]
     [TestCase($"{Sealed}, old store @2, retry", "U-118 U-24")]
     [TestCase("pair, restart, bootstrap, enable-storage, enable-raft, delete sidecar+store", "U-119")]
-    [TestCase("pair, restart, bootstrap, enable-storage, snapshot, restart raised, old sidecar+store+log @3", "U-27")]
+    [TestCase("pair, restart, bootstrap, enable-storage, snapshot, restart raised, old sidecar+store+log @3", "U-149")]
     [TestCase("lone, write, restart wrong-groups", "U-120")]
     public void A_recorded_life_names_its_bugs(string life, string ids) => Assert.That(
         RecordedLives.All[life][LifeOutcome.Violations].Select(

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tools.Sensitivity;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -22,7 +23,7 @@ internal static class SensitivityCommand
         + "scenario, and without defects in every scenario. "
         + "Exits with 1 if the expected checker misses a defect too often or the correct node gets an invalid verdict, "
         + "and with 2 if all of a scenario's runs on the correct node are unknown. Runs that went as expected are "
-        + "deleted from the store.";
+        + "deleted from the store. With --accept-known, a defect that a known issue hides or excuses is missed.";
 
     public static Command Create(ImmutableArray<Fault> faults, Signals signals)
     {
@@ -64,20 +65,23 @@ internal static class SensitivityCommand
             var known = await NodeDefects.ListAsync(NodeBinary.Default, stop);
             var trials = new TrialChoice(parsed.GetRequiredValue(seeds), parsed.GetValue(shard), parsed.GetValue(only)) { DefectsOnly = parsed.GetValue(defectsOnly) }.Of(known);
             var driver = await cluster.FindDriverAsync(parsed, stop);
-            var run = new SensitivityRun(
-                known,
-                trial => cluster.Read(
-                    parsed,
-                    driver,
-                    trial.Scenario.PlanOf(
-                        trial.Seed, trial.Defect?.PlantIn(ScenarioSetup.Usual) ?? ScenarioSetup.Usual),
-                    trial.Row),
-                faults,
-                signals);
+            var run = new SensitivityRun(known, PrepareAsync, faults, signals);
             using var journal = parsed.GetValue(results) is { } path ? new Journal<TrialRecord>(path) : null;
             if (parsed.GetValue(recorded))
                 trials = [.. trials.Where(trial => journal?.Entries.Any(record => record.Row == trial.Row && record.Seed == trial.Seed) == true)];
             return await run.RunAsync(trials, journal, parsed.GetValue(report), parsed.InvocationConfiguration.Output);
+
+            async Task<RolloutRequest> PrepareAsync(Trial trial)
+            {
+                var scenario = trial.Scenario;
+                var nodes = trial.Defect?.PlantIn(ScenarioSetup.Usual) ?? ScenarioSetup.Usual;
+                var draft = scenario.PlanOf(trial.Seed, nodes);
+                var (list, avoid) = await cluster.ConfirmAsync(
+                    parsed, driver, nodes, scenario.Name, one => AvoidanceForecast.Concerns(one, draft),
+                    startsNodes: true, signals.Stop);
+                var plan = scenario.PlanOf(trial.Seed, nodes with { Avoid = avoid });
+                return cluster.Read(parsed, driver, plan, trial.Row) with { KnownIssues = list };
+            }
         });
         return command;
     }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Manual;
 [Category("Slow")]
 internal sealed class TutorialTests
 {
-    /// <summary>The reference node takes the place of the reader's own build.</summary>
+    /// <summary>The stand-in, with elastickv's bugs, takes the place of the reader's own build.</summary>
     /// <param name="part">0 for the part in elastickv's checkout, and 1 for the part in an empty folder.</param>
     [Test]
     [NonParallelizable]
@@ -43,10 +43,11 @@ internal sealed class TutorialTests
 
     private static Task<(int Code, string Output)> RunAsync(string folder, ShellCommand command)
     {
-        // Without this, the choice of the node would depend on the machine's Docker images.
-        string[] node = command.Arguments is ["scenario", ..] && !File.Exists(Path.Combine(folder, "jepsen.json"))
-            ? ["--node-binary", BuiltPrograms.Node]
-            : [];
+        // Without a project, the choice of the node would depend on the machine's Docker images.
+        string[] node = command.Arguments is not ["scenario", ..] ? []
+            : File.Exists(Path.Combine(folder, "jepsen.json"))
+                ? ["--node-env=ELASTICKV_PROFILE=upstream", "--node-env=ELASTICKV_DEFECT=upstream"]
+                : ["--node-binary", BuiltPrograms.Node];
         return Checkout.RunAsync("env", ["--chdir", folder, BuiltPrograms.Suite, .. command.Arguments, .. node]);
     }
 

@@ -38,7 +38,6 @@ internal sealed class SymptomTests
     [TestCase("U-16", "status=exits: " + Incomplete + "|leftovers=key 1: epoch 1", ExpectedResult = There)]
     [TestCase("U-18", Stops + "decrypt value: unknown key_id", ExpectedResult = There)]
     [TestCase("U-24", "violations=lost-set", ExpectedResult = There)]
-    [TestCase("U-27", "violations=storage-nonce-reused", ExpectedResult = There)]
     [TestCase("U-38", PeerStops + "rotation DEK material: DEK material must not be reused", ExpectedResult = There)]
     [TestCase("U-38", Stops + "rotation DEK material: DEK material must not be reused", ExpectedResult = There)]
     [TestCase("U-40", "status=runs", ExpectedResult = There)]

@@ -42,6 +42,9 @@ internal abstract class WorkaroundHooks(string name)
 
     public void Attach(WorkaroundContext run, string issue) => (_run, Issue) = (run, issue);
 
+    /// <summary>Checks whether the workaround acts in a run with these faults.</summary>
+    public virtual bool IsNeededWith(IReadOnlyList<Fault> faults) => true;
+
     /// <summary>Returns the fault exclusion windows that plans must respect.</summary>
     public virtual IEnumerable<AvoidedFault> ListWindows(PlanSettings settings) => [];
 

@@ -32,6 +32,8 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
 
     private bool IsCovered => _covered == Volatile.Read(ref _changes);
 
+    public override bool IsNeededWith(IReadOnlyList<Fault> faults) => faults.Any(fault => fault.RestartsNodes);
+
     public override TimeSpan EstimateDelay(Fault fault) => fault.RestartsNodes ? RedialTime : TimeSpan.Zero;
 
     /// <summary>Counts node starts and rollout steps, except the Raft cutover, which creates no new epoch.</summary>

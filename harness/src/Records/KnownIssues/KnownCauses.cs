@@ -68,7 +68,7 @@ internal static class KnownCauses
            {
                Summary = issue.Summary,
                Try = issue.Try,
-               IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id && !avoided.Partial),
+               IsAvoided = issue.IsAvoidedBy(plan),
                IsProvoked = issue.IsProvokedBy(plan.Scenario?.Name),
            },
     ];

@@ -170,6 +170,10 @@ internal sealed record KnownIssue(string Id, string Link)
     internal bool IsProvokedBy(string? scenario) =>
         scenario is not null && (scenario == Scenario || scenario.Equals(Id, StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>Checks whether a plan avoids the issue, by its own entry or one that avoids at least as much.</summary>
+    internal bool IsAvoidedBy(Plan plan) => plan.Settings.Avoid.Any(avoided => !avoided.Partial
+        && (avoided.Issue == Id || (avoided.Includes(Avoid) && !IsProvokedBy(plan.Scenario?.Name))));
+
     /// <summary>Checks whether a run of a scenario is what <c>repro</c> would make.</summary>
     internal bool IsReproducedBy(string? scenario) => scenario is not null && ReproducedBy is { } name
         && (name == scenario || (name.EndsWith(".json", StringComparison.Ordinal) && IsProvokedBy(scenario)));

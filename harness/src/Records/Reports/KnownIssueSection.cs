@@ -30,8 +30,7 @@ internal static class KnownIssueSection
         let declined = verdict.Issues.Where(outcome => outcome.Id == issue.Id).SelectMany(outcome => outcome.Declined).ToList()
         let hint = SuggestSignature(issue, verdict)
         where declined.Count > 0 || IsResembled(issue, verdict) || hint is not null
-        let isAvoided = run.Plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id && !avoided.Partial)
-            && !issue.Explanations.Any(explanation => explanation.EvenIfAvoided)
+        let isAvoided = issue.IsAvoidedBy(run.Plan) && !issue.Explanations.Any(explanation => explanation.EvenIfAvoided)
         let reason = declined.Count > 0 ? string.Join("; ", declined)
             : !IsResembled(issue, verdict) ? $"no cause has its signature; {hint}"
             : isAvoided ? "this run avoided it, so it should not have shown"

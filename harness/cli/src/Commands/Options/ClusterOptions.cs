@@ -99,15 +99,17 @@ internal sealed class ClusterOptions
     /// <summary>Returns the known issues for a new plan, after trying the bugs that it would avoid.</summary>
     /// <param name="setup">The settings that the options give every node.</param>
     /// <param name="scenario">The scenario, whose own bugs are not avoided; null for none.</param>
+    /// <param name="concerns">Says whether the run could meet what an entry avoids. No other entry is tried.</param>
     /// <param name="startsNodes">False to take the list at its word, as a dry run does.</param>
     public async Task<(KnownIssueChoice Known, ImmutableArray<Avoidance> Avoid)> ConfirmAsync(
-        ParseResult parsed, DriverChoice driver, PlanSettings setup, string? scenario, bool startsNodes,
-        CancellationToken stop)
+        ParseResult parsed, DriverChoice driver, PlanSettings setup, string? scenario, Predicate<Avoidance> concerns,
+        bool startsNodes, CancellationToken stop)
     {
         var build = Read(parsed, driver, NodeSupport.EmptyPlan(setup), NodeSupport.FolderName);
+        var listed = build.KnownIssues.FindAvoidances(build.Subject, scenario);
         var known = !startsNodes ? build.KnownIssues : await BugTrials.PrepareAsync(
             build,
-            issue => BugTrials.Avoids(issue) && !issue.IsProvokedBy(scenario),
+            issue => BugTrials.Avoids(issue) && listed.Any(one => one.Issue == issue.Id && concerns(one)),
             Timeout.InfiniteTimeSpan,
             parsed.InvocationConfiguration.Output,
             stop);

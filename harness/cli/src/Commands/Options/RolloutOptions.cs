@@ -85,7 +85,8 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         wanted.Check(driver.Driver, faults);
         var files = _requests.Read(parsed);
         var (known, avoid) = await _cluster.ConfirmAsync(
-            parsed, driver, wanted.Settings, scenario: null, startsNodes: Abilities is null, stop);
+            parsed, driver, wanted.Settings, scenario: null, avoidance => wanted.MayMeet(avoidance, faults),
+            startsNodes: Abilities is null, stop);
         wanted = ReadWanted(parsed, avoid);
         var (machine, node) = wanted.NeedsProbe
             ? Abilities ?? await ProbeAsync(parsed, driver, wanted.Settings, stop)

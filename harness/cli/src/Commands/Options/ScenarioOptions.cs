@@ -54,13 +54,17 @@ internal sealed class ScenarioOptions
         // Planning comes first, so that bad input is refused before anything starts.
         var draft = _cluster.Read(parsed, driver, scenario.PlanOf(first, setup), scenario.Name).Plan.Settings;
         var nodes = setup.ApplyTo(ScenarioSetup.Usual) with { Nodes = draft.Nodes, Upgrades = draft.Upgrades };
-        var (known, avoid) = await _cluster.ConfirmAsync(parsed, driver, nodes, scenario.Name, !isDryRun, stop);
-        setup = setup.Avoiding(avoid);
-        var plans = Enumerable.Range(0, repeat)
-            .Select(run => files.AddTo(scenario.PlanOf(unchecked(first + (ulong)run), setup))).ToList();
+        var drafts = ListPlans(setup);
+        var (known, avoid) = await _cluster.ConfirmAsync(
+            parsed, driver, nodes, scenario.Name, one => drafts.Exists(plan => AvoidanceForecast.Concerns(one, plan)),
+            !isDryRun, stop);
+        var plans = ListPlans(setup.Avoiding(avoid)).ConvertAll(files.AddTo);
         files.CheckUsedBy(plans[0], parsed.InvocationConfiguration.Output);
         return plans.ConvertAll(plan =>
             _cluster.Read(parsed, driver, plan, scenario.Name) with { KnownIssues = known });
+
+        List<Plan> ListPlans(Overrides own) =>
+            [.. Enumerable.Range(0, repeat).Select(run => scenario.PlanOf(unchecked(first + (ulong)run), own))];
     }
 
     /// <summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -26,8 +25,6 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// </remarks>
 internal sealed class BugTrials : IBugTrials
 {
-    private static readonly string NothingAvoided = JsonSerializer.Serialize(new Avoidance());
-
     private readonly ConcurrentDictionary<(string Id, bool IsQueued), SemaphoreSlim> _turns = new();
     private readonly ConcurrentDictionary<string, Standing> _tried = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> _asked = new(StringComparer.Ordinal);
@@ -77,8 +74,7 @@ internal sealed class BugTrials : IBugTrials
     };
 
     /// <summary>Checks whether an entry has an <c>avoid</c> that changes plans.</summary>
-    public static bool Avoids(KnownIssue issue) =>
-        issue.Avoid is not null && JsonSerializer.Serialize(issue.Avoid) != NothingAvoided;
+    public static bool Avoids(KnownIssue issue) => issue.Avoid is { IsEmpty: false };
 
     /// <summary>Checks whether an entry has a life or a request file, which take seconds.</summary>
     public static bool IsQuick(KnownIssue issue) =>
@@ -187,15 +183,7 @@ internal sealed class BugTrials : IBugTrials
         if (chosen.IsEmpty || (_build.Subject.Driver == RunSubject.ProcessDriver && !File.Exists(_build.Subject.Node)))
             return;
         var (known, files) = (await ReadAsync(stop), new ReproFiles(_build.KnownIssues));
-
-        // Of the entries that avoid the same, one is enough. The longest lives begin first.
-        var groups = (
-            from issue in chosen
-            orderby files.FindRequests(issue)?.Rounds ?? int.MaxValue
-            group issue by Avoids(issue) ? JsonSerializer.Serialize(issue.Avoid) : issue.Id into same
-            where !same.Any(known.Confirms) && same.Any(issue => known[issue] == Standing.Untried)
-            orderby files.FindRequests(same.First()) is { IsAdmin: true } life ? life.Rounds : 0 descending
-            select same.Where(issue => known[issue] == Standing.Untried).ToList()).ToList();
+        var groups = TrialOrder.Arrange(chosen, known, files);
         if (groups is [])
             return;
         Print($"trying {TextLayout.Count(groups.Count, "listed bug")} on this build, since only its own are avoided");
@@ -209,7 +197,8 @@ internal sealed class BugTrials : IBugTrials
 
         async ValueTask TryUntilShownAsync(List<KnownIssue> same, CancellationToken end)
         {
-            foreach (var issue in same.TakeWhile(_ => !same.Exists(one => shown.Contains(one.Id))))
+            foreach (var issue in same.Where(next =>
+                !same.Exists(one => shown.Contains(one.Id) && TrialOrder.StandsFor(one, next))))
             {
                 if ((await DecideAsync(issue, isQuick: true, queue, end)).ShowsBug)
                     shown.Add(issue.Id);

@@ -79,13 +79,31 @@ internal sealed class TrialStore(string? path, ReproFiles files)
     /// <summary>Returns a reproducer whose results are stored.</summary>
     public IReproducer Wrap(Reproducer build) => new Storing(this, build);
 
-    /// <summary>A life mostly waits, so if its first round misses the bug, the others run side by side.</summary>
+    /// <summary>
+    /// A life mostly waits, so if its first round misses the bug, the others run side by side until one shows it.
+    /// </summary>
     private static async Task<ReproResult> RepeatLifeAsync(
         Reproducer once, KnownIssue issue, int rounds, CancellationToken stop)
     {
         var first = await once.ProvokeAsync(issue, stop);
-        var others = Enumerable.Range(0, first.ShowsBug ? 0 : rounds - 1).Select(_ => once.ProvokeAsync(issue, stop));
-        return (await Task.WhenAll(others)).Aggregate(first, (worst, next) => worst.Then(next));
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var others = await Task.WhenAll(Enumerable.Range(0, first.ShowsBug ? 0 : rounds - 1).Select(_ => TryAsync()));
+        return others.OfType<ReproResult>().OrderBy(one => one.ShowsBug)
+            .Aggregate(first, (worst, next) => worst.Then(next));
+
+        async Task<ReproResult?> TryAsync()
+        {
+            try
+            {
+                var result = await once.ProvokeAsync(issue, end.Token);
+                await (result.ShowsBug ? end.CancelAsync() : Task.CompletedTask);
+                return result;
+            }
+            catch (OperationCanceledException) when (end.IsCancellationRequested && !stop.IsCancellationRequested)
+            {
+                return null;
+            }
+        }
     }
 
     private List<Trial> List(KnownIssue issue)

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 internal static class FaultNames
 {
     public const string Everything = "all";
-    private const string Nothing = "none";
+    public const string Nothing = "none";
     private const char Without = '-';
 
     public static string List(ImmutableArray<Fault> faults) => string.Join(", ", faults.Select(fault => fault.Name));

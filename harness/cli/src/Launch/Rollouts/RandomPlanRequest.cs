@@ -28,6 +28,14 @@ internal sealed record RandomPlanRequest
     /// <summary>Whether the plan depends on what the machine and the node support.</summary>
     public bool NeedsProbe => Generator != Generator.Classic;
 
+    /// <summary>
+    /// Checks whether the plan could meet what is avoided. A swarm plan draws its own settings, and the episode of one
+    /// fault may consist of others.
+    /// </summary>
+    public bool MayMeet(Avoidance avoidance, ImmutableArray<Fault> faults) => Generator != Generator.Classic
+        || AvoidanceForecast.Concerns(
+            avoidance, Faults == FaultNames.Nothing && !Settings.Upgrades ? [] : faults, Settings.GroupCount);
+
     /// <summary>Validates the node-independent options before any cluster is started.</summary>
     public void Check(Driver driver, ImmutableArray<Fault> faults)
     {

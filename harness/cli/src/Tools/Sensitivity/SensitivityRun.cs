@@ -13,7 +13,9 @@ namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 /// finished ones.
 /// </summary>
 /// <param name="known">All defects, most severe first.</param>
-internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<Trial, RolloutRequest> requestOf, ImmutableArray<Fault> faults, Signals signals)
+internal sealed class SensitivityRun(
+    ImmutableArray<PlantedDefect> known, Func<Trial, Task<RolloutRequest>> prepare, ImmutableArray<Fault> faults,
+    Signals signals)
 {
     /// <param name="results">The journal of finished trials, which are not rerun; null for none.</param>
     /// <param name="report">The path of a Markdown report; null for none.</param>
@@ -31,11 +33,13 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
                 continue;
             }
 
+            // The trials of listed bugs print lines of their own, so they come first.
+            var request = await prepare(trial);
             output.Write(
                 $"{outcomes.Count + 1,4} of {trials.Length}  {trial.Row} in {trial.Scenario.Name}, "
                 + $"seed {trial.Seed}: ");
             await output.FlushAsync();
-            var outcome = await TrialRun.RunAsync(trial, requestOf(trial), new RunLauncher(faults), signals.Stop);
+            var outcome = await TrialRun.RunAsync(trial, request, new RunLauncher(faults), signals.Stop);
             if (outcome is null)
                 break;
             outcomes.Add(outcome);

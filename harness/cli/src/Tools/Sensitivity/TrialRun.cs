@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
@@ -19,12 +20,15 @@ internal static class TrialRun
         {
             var run = await launcher.RunAsync(request, RunPurpose.Trial, stop);
             var (verdict, lasted) = (run.Verdict, TimeProvider.System.GetElapsedTime(start));
-            var alarms = verdict.Results.Where(one => one.Verdict == Verdict.Invalid).Select(one => one.Checker);
-            var outcome = new TrialOutcome(trial, verdict.Verdict, [.. alarms], lasted)
+            var (decided, results) = request.KnownIssues.Accepts
+                ? (request.KnownIssues.Of(verdict), OutcomePolicy.Remaining(verdict))
+                : (verdict.Verdict, verdict.Results);
+            var alarms = results.Where(one => (one.Verdict, decided) == (Verdict.Invalid, Verdict.Invalid));
+            var outcome = new TrialOutcome(trial, decided, [.. alarms.Select(one => one.Checker)], lasted)
             {
                 MissedPromises = PromiseSensitivity.FindMissed(trial.Row, request.Plan, verdict),
             };
-            if (outcome.IsExpected && verdict.Verdict != Verdict.Unknown)
+            if (outcome.IsExpected && decided != Verdict.Unknown)
                 RunStore.Discard(run.Folder);
             else
                 await launcher.KeepAsync(request, run, stop);
