@@ -46,6 +46,12 @@ internal sealed record KeyCall(KeyVerb Verb) : ClusterStep
 
     public bool IsCutover => Verb is KeyVerb.EnableStorage or KeyVerb.EnableRaft;
 
+    /// <summary>
+    /// Whether a correct node may refuse to start after accepting it: it adds a member that does not run, or takes the
+    /// last key ids, which a start that rotates needs.
+    /// </summary>
+    public bool DamagesIfAccepted => Verb == KeyVerb.Add || Key >= uint.MaxValue - 1;
+
     public static string Spell(KeyVerb verb) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{verb}");
 
     /// <summary>Returns a Raft id. <c>twin</c> and <c>twin2</c> have the 16-bit node ids of n1 and n2.</summary>

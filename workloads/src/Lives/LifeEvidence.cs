@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
@@ -10,6 +11,7 @@ internal sealed partial class LifeEvidence
     public const int LogLines = 6;
 
     private const int MaxFailures = 6;
+    private const string OfLog = "log of ";
 
     private readonly List<string> _failures = [], _logs = [];
     private readonly OrderedDictionary<string, string> _timeouts = new(StringComparer.Ordinal);
@@ -17,9 +19,15 @@ internal sealed partial class LifeEvidence
     /// <summary>The lines to show. In a node's words, anything that could be a key is hidden.</summary>
     public ImmutableArray<string> Lines =>
     [
-        .. _timeouts.Values.Concat(_failures.Distinct(StringComparer.Ordinal).Take(MaxFailures)).Concat(_logs)
-            .Select(line => TwinDifference.Shorten(line)),
+        .. _timeouts.Values
+            .Concat(_failures.Distinct(StringComparer.Ordinal).OrderBy(line => !StorageErrors.IsDamage(line))
+                .Take(MaxFailures))
+            .Concat(_logs).Select(line => TwinDifference.Shorten(line)),
     ];
+
+    /// <summary>The failed requests, each with its error. They outlast a time-out or an exit.</summary>
+    public IEnumerable<string> Failures =>
+        _failures.Concat(_logs.Where(line => !line.StartsWith(OfLog, StringComparison.Ordinal)));
 
     /// <inheritdoc cref="LifeState.ChangedCode"/>
     public ImmutableSortedSet<string> ChangedCode { get; set; } = [];
@@ -51,7 +59,7 @@ internal sealed partial class LifeEvidence
     public void AddLines(IEnumerable<string> lines) => _logs.AddRange(lines);
 
     public void AddLog(string node, IEnumerable<string> lines) =>
-        _logs.AddRange(lines.Select(line => $"log of {node}: {Hide(line)}"));
+        _logs.AddRange(lines.Select(line => $"{OfLog}{node}: {Hide(line)}"));
 
     private static string Hide(string text) => KeyLike.Replace(text, "(hidden)");
 }

@@ -10,10 +10,10 @@ internal sealed class LifeExcuses(LifeFindings findings, LifeLog? log, ExcuseTes
 {
     private readonly ConcurrentQueue<LifeChange> _violations = new();
 
-    /// <summary>A violation that the base has too needs no excuse.</summary>
+    /// <summary>A violation that the base has too needs no excuse, unless the base's trial is void.</summary>
     public void Add(LifeTrial trial)
     {
-        var shared = trial.Base?[LifeOutcome.Violations];
+        var shared = trial.Base is { IsVoid: false } old ? old[LifeOutcome.Violations] : null;
         foreach (var violation in trial.Candidate[LifeOutcome.Violations].Where(one => shared?.Contains(one) != true))
             _violations.Enqueue(LifeChange.OfViolation(trial, violation));
     }

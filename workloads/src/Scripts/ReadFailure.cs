@@ -7,10 +7,15 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// <summary>A read's failure, as an outcome names it and as the node has worded it.</summary>
 internal sealed record ReadFailure(string Answer, string Error)
 {
-    public bool IsTimeout => Answer == StepContext.NoAnswer || ErrorTexts.Classify(Error) == ErrorMeaning.Timeout;
+    public bool IsTimeout => !IsDamage
+        && (Answer == StepContext.NoAnswer || ErrorTexts.Classify(Error) == ErrorMeaning.Timeout);
+
+    /// <summary>Whether the error reports damaged data, which neither an election nor a retry explains.</summary>
+    public bool IsDamage => StorageErrors.IsCipherError(Error)
+        || (StorageErrors.IsDamage(Error) && ErrorTexts.Classify(Error) is null);
 
     /// <summary>Whether a correct node may give this error for a while, as during an election.</summary>
-    public bool MayPass => !IsTimeout && (LacksLeader
+    public bool MayPass => !IsTimeout && !IsDamage && (LacksLeader
         || Answer.StartsWith("503 ", StringComparison.Ordinal) || ErrorTexts.Classify(Error) is not null
         || !ErrorTexts.IsAccusing(Error));
 

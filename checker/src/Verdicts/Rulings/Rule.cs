@@ -23,13 +23,13 @@ internal static class Rule
         return found switch
         {
             _ when sightings == 0 => ours.Runs == 0 ? Ruling.Undecided : Ruling.Absent,
-            { Base: null } when !found.IsRacy || sightings >= found.Threshold.MinSightings => Ruling.Alike,
+            { Base: null } when !found.MustRecur || sightings >= found.Threshold.MinSightings => Ruling.Alike,
             _ when IsProvenWorse(found) => Ruling.Worse,
             _ when theirs.Shown > 0 => SeemsWorse(found) ? Ruling.Undecided : Ruling.Alike,
             { IsListed: true } when IsRare(ours, isListed: true) => Ruling.Alike,
             { Base.Runs: 0 } => Ruling.Undecided,
             _ when sightings > 1 || ours.Runs <= found.Threshold.QuietTrials => Ruling.Undecided,
-            _ => found.IsRacy ? Ruling.Absent : Ruling.Once,
+            _ => found.MustRecur ? Ruling.Absent : Ruling.Once,
         };
     }
 
@@ -41,7 +41,7 @@ internal static class Rule
             return ours.Runs == 0;
         if (found.Base is { Shown: > 0 } theirs)
             return IsFarMoreFrequent(ours, theirs);
-        return (found.Base is not null || (found.IsRacy && ours.Shown < hits))
+        return (found.Base is not null || (found.MustRecur && ours.Shown < hits))
             && (ours.Shown == ours.Runs || ours.Runs <= (ours.Shown == 1 ? 1 : 2 * ours.Shown) * quietTrials);
     }
 

@@ -13,8 +13,11 @@ internal sealed record TriedFinding(Severity Severity, EvidenceThreshold Thresho
     /// <summary>Whether an open bug of the known issues covers it.</summary>
     public bool IsListed { get; init; }
 
-    /// <summary>Whether a busy machine or a race that both builds have can cause it, so that it must recur.</summary>
+    /// <summary>Whether a busy machine or a race that both builds have can cause it.</summary>
     public bool IsRacy { get; init; }
+
+    /// <summary>Whether one sighting proves nothing. Neither load nor a race explains grave harm.</summary>
+    public bool MustRecur => IsRacy && Severity != Severity.Grave;
 
     /// <summary>Whether each of the candidate's runs with it has more violations than any of the base's.</summary>
     public bool ExceedsEveryBaseRun { get; init; }

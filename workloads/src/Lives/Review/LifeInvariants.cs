@@ -53,9 +53,14 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
     {
         LifeViolations.NotServing => true,
         LifeViolations.Unreadable => (side.IsVoid || side[LifeOutcome.Stuck].Count > 0)
-            && !side[LifeOutcome.Reads].Append(change.Now).Any(DecryptionFailures.Matches),
-        _ => change.IsExit && side.IsStruckByRace,
+            && !side.Failures.Append(change.Now).Any(StorageErrors.IsDamage),
+        _ => change.IsExit && side.IsStruckByRace && !side.HasCrashed && !side.Errors.Any(error => error.IsCrash),
     };
+
+    /// <summary>Checks whether the base was too starved or stalled to show or rule out a violation.</summary>
+    private static bool IsBaseSilent(LifeChange change, LifeTrial trial) => IsInBase(change, trial)
+        ? IsSilence(change, trial.Base!) && !(change.IsExit && change.IsIn(trial.Base!))
+        : trial.Base is { IsStarved: true } old && old[LifeOutcome.Stuck].Count > 0;
 
     /// <summary>Returns null for the silence of trials that have all missed their aim.</summary>
     private LifeFinding? Count(LifeChange change)
@@ -67,20 +72,24 @@ internal sealed class LifeInvariants(LifeRecord step, StepReview review, LifeBug
         var (id, isOpenHere) = FindOpen(change, bugs);
         var closed = isOpenHere ? null : LifeBugs.Find(bugs.Closed, change.Life, change.Now);
         var isAhead = isOpenHere && IsAheadOfBase;
-        var paired = step.Trials.FindAll(one => one.Base is not null && Counts(one.Base));
-        Tally? theirs = isAhead || closed is not null || paired is []
-            ? null
-            : step.Count(paired, one => IsInBase(change, one));
 
         // etcd's library panics at a Raft log that has gone back. Only a base can show that a build need not.
         var isExpected = isOpenHere || (change.Subject == LifeViolations.Crashes
             && change.Life.ListFaults().Exists(fault => fault.Step is { Verb: "old" } old && old.Has("log")));
+
+        // A base that was always silent neither excuses the candidate nor accuses it.
+        var paired = step.Trials.FindAll(one => one.Base is not null);
+        var heard = paired.FindAll(one => isSilence ? Counts(one.Base!) : !IsBaseSilent(change, one));
+        Tally? theirs = isAhead || closed is not null || (isSilence || isExpected ? heard : paired) is []
+            ? null
+            : step.Count(heard, one => IsInBase(change, one));
         var isRacy = isSilence || (closed is null && (id is not null || memory.IsShared(change)));
         var found = new TriedFinding(
             isSilence ? Severity.Outage : change.Severity, EvidenceThreshold.Step, ours, theirs)
         {
-            IsListed = theirs is null && closed is null
-                && (isExpected || (id is not null && ours.Shown < EvidenceThreshold.Step.MinSightings)),
+            IsListed = closed is null && (theirs is null
+                ? isExpected || (id is not null && ours.Shown < EvidenceThreshold.Step.MinSightings)
+                : isOpenHere && (ours.Shown, theirs.Value.Shown) == (1, 0)),
             IsRacy = isRacy && !(theirs is null && isExpected),
         };
         return new(change with { Returns = closed?.Id }, found)

@@ -53,7 +53,7 @@ internal sealed class LifeMemory
             _repelled.Add((isBase, $"{life}"));
         else if (life.Step.IsFault)
             _repelled.Remove((isBase, $"{life}"));
-        if (!side.HasExit && side[LifeOutcome.Stuck].Count + side[LifeOutcome.Writes].Count == 0)
+        if (!side.HasExit && side[LifeOutcome.Stuck].Count == 0 && !side.Failures.Any())
             return;
         side.AddOutages(life, life.IsDamagedUnless(fault => _repelled.Contains((isBase, $"{fault}"))));
         var reported = side.Exit ?? new StepCourse(side).Exit;

@@ -102,7 +102,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
             return [];
         var worst = proven.Min(change => change.Rank);
         var candidates = proven.Concat(all
-            .Where(one => one is { IsFirm: true, Trials.IsRacy: false, Change.IsViolation: true })
+            .Where(one => one is { IsFirm: true, Trials.MustRecur: false, Change.IsViolation: true })
             .Select(one => one.Change).Where(change => change.Rank.CompareTo(worst) < 0));
         var listed = new List<LifeChange>();
         foreach (var change in candidates.OrderBy(change => (change.Rank, change.Life.Depth)))

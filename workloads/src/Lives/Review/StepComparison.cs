@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Tampering;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
@@ -51,6 +52,33 @@ internal sealed partial class StepComparison
         var step = new StepComparison(trial, ignored);
         return step._oldCourse.IsSameAs(step._course) ? step.ListDetails(bugs) : [step.Fork(keysBefore, bugs)];
     }
+
+    /// <summary>
+    /// Lists the harm that a trial proves even if it cannot be compared: a forged row that is served, and with
+    /// <paramref name="comparesRows"/> a value that a violation of both builds strikes only on the candidate.
+    /// </summary>
+    public static IEnumerable<LifeChange> ListProofs(
+        LifeTrial trial, bool comparesRows, ImmutableHashSet<string> ignored)
+    {
+        var (step, refused) = (new StepComparison(trial, ignored), ListRefusedReads(trial.Base!));
+
+        // A base that refuses the intact row too has not noticed an edit.
+        var forged =
+            from name in trial.Candidate[LifeOutcome.Reads].Where(IsServedRow).Select(NameRead)
+            where refused.GetValueOrDefault((Read, name)) is not (null or LifeOutcome.NoAnswer)
+                && Serves(trial.Base!, $"{name.Split(OfRow)[0]}{OfRow}{EditedRows.Names[0]}")
+            select step.CompareRead((Read, name), refused[(Read, name)], now: null);
+
+        // A void candidate may never have acknowledged the value that it lacks.
+        var struck = new FactChanges(trial, step.Subject, ignored, []).List().Where(step.AddsToHarm)
+            .Where(one => one.Now is not "" || !(trial.Candidate.IsVoid || trial.Candidate.HasExit))
+            .Select(one => one with { Direction = Direction.Broken, Hides = null });
+        return forged.OfType<LifeChange>().Concat(comparesRows ? struck : []);
+    }
+
+    /// <summary>Checks whether a fact of the field <c>reads</c> is a result for one of the planted rows.</summary>
+    public static bool IsServedRow(string fact) =>
+        fact.Contains(OfRow, StringComparison.Ordinal) && FactChanges.IsServed(fact);
 
     public static string NameSubject(Life life) => life.Step.IsStart ? "start" : life.Step.Subject;
 
@@ -106,6 +134,11 @@ internal sealed partial class StepComparison
         static bool TouchesSidecar(LifeOutcome side) =>
             side[LifeOutcome.Leftovers].Contains(LifeOutcome.ChangedByStart);
     }
+
+    private static string NameRead(string fact) => LifeViolations.Split(fact).Kind;
+
+    private static bool Serves(LifeOutcome side, string read) =>
+        side[LifeOutcome.Reads].Any(fact => IsServedRow(fact) && NameRead(fact) == read);
 
     private static string NameGuard(Life life) => string.Join(", ", life.Input.Prepend($"phase {life.PhaseName}"));
 
@@ -260,7 +293,8 @@ internal sealed partial class StepComparison
             Field = field,
             Old = $"{read.Name}: {old ?? Served}",
             Now = $"{read.Name}: {now ?? Served}",
-            IsIn = one => new StepCourse(one).Runs && ListRefusedReads(one).ContainsKey(read) == now is not null,
+            IsIn = one => (isForged && Serves(one, read.Name))
+                || (new StepCourse(one).Runs && ListRefusedReads(one).ContainsKey(read) == now is not null),
             Hides = key,
         };
     }

@@ -36,6 +36,36 @@ internal sealed record StepReview
     public static StepReview Create(
         LifeRecord step, StepReview before, int? keysBefore, LifeBugs bugs, LifeMemory memory)
     {
+        var review = Compare(step, before, keysBefore, bugs, memory);
+        var proofs = CountProofs(step, before)
+            .ExceptBy(review.Findings.Select(one => Identify(one.Change)), one => Identify(one.Change));
+        return review with { Findings = review.Findings.AddRange(proofs) };
+    }
+
+    private static (Direction, string, string, string) Identify(LifeChange change) =>
+        (change.Direction, change.Subject, change.Item, change.Now);
+
+    /// <summary>
+    /// Counts the grave differences of all trials, since a void trial, a fork or a stall must not hide them. For a void
+    /// base, another of its trials stands in.
+    /// </summary>
+    private static IEnumerable<LifeFinding> CountProofs(LifeRecord step, StepReview before)
+    {
+        var paired = step.Trials.FindAll(trial => trial.Base is not null);
+        var heard = paired.FindLast(trial => !trial.Base!.IsVoid)?.Base;
+        return
+            from trial in paired
+            where trial.Differs || trial.Base!.IsVoid
+            let known = trial.Base!.IsVoid ? trial with { Base = heard ?? trial.Base } : trial
+            from change in StepComparison.ListProofs(
+                known, !before.IsForked && trial is { IsVoid: true, Kind: not TrialKind.Rested }, before.Ignored)
+            let counted = paired.FindAll(one => !one.IsVoid || change.IsIn(one.Candidate) || change.IsIn(one.Base!))
+            select Count(change, counted, step);
+    }
+
+    private static StepReview Compare(
+        LifeRecord step, StepReview before, int? keysBefore, LifeBugs bugs, LifeMemory memory)
+    {
         // A trial that has let the timers run out is in another state, so only its exits count.
         var paired = step.Trials.FindAll(trial => trial.Base is not null);
         var plain = paired.FindAll(trial => trial.Kind != TrialKind.Rested);
@@ -58,7 +88,7 @@ internal sealed record StepReview
         var findings = Enumerable.Reverse(aimed)
             .SelectMany(trial => StepComparison.List(trial, keysBefore, before.Ignored, bugs))
             .Select(change => StepComparison.FindLostGuard(change, memory, bugs))
-            .DistinctBy(change => (change.Direction, change.Subject, change.Item, change.Now))
+            .DistinctBy(Identify)
             .Select(change => Count(change, change.IsExit ? paired.FindAll(one => !one.IsVoid) : aimed, step))
             .ToList();
         var firm = findings.Where(one => one.IsFirm).Select(one => one.Change).ToList();
@@ -80,9 +110,7 @@ internal sealed record StepReview
     {
         var ours = step.Count(trials, one => change.IsIn(one.Candidate));
         var theirs = step.Count(trials, one => change.IsIn(one.Base!));
-        var found =
-            new TriedFinding(change.Severity, EvidenceThreshold.Step, ours, theirs) { IsRacy = change.AddsToHarm };
-        return new(change, found) { IsFutile = step.IsMostlyVoid };
+        return new(change, new(change.Severity, EvidenceThreshold.Step, ours, theirs)) { IsFutile = step.IsMostlyVoid };
     }
 
     /// <summary>
