@@ -50,6 +50,17 @@ internal sealed record Reply(Request Sent, JsonNode? Raw, JsonNode? Value)
     /// <summary>Whether the error says that the build lacks the operation, or a flag of its start.</summary>
     public bool IsUnsupported => IsError && ErrorWords.Unsupported.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
 
+    /// <summary>
+    /// The error in which the node says that it cannot decrypt, also within a transaction's replies; null for none. An
+    /// error that only quotes the request does not count.
+    /// </summary>
+    public string? FailedDecryption
+    {
+        get => field ?? (ListErrors(Raw).FirstOrDefault(DecryptionFailures.Matches) is { } error
+            && !DecryptionFailures.Matches($"{Sent.Operation} {Sent.Arguments}") ? error : null);
+        private init;
+    }
+
     public string Code => (Raw as JsonObject)?[ReplyJson.Error] switch
     {
         JsonObject error => $"{error["__type"] ?? error[nameof(Code)]}".Split('#')[^1],
@@ -67,8 +78,19 @@ internal sealed record Reply(Request Sent, JsonNode? Raw, JsonNode? Value)
             ? $"error {$"{one.Raw![ReplyJson.Status]} {one.Code}".Trim()}"
             : ReplyFilter.EraseIds(one.Text));
         var text = string.Join(" and ", outcomes.Order(StringComparer.Ordinal));
-        return rivals.Find(one => one.IsLost) ?? new(rivals[0].Sent, text, text);
+        return (rivals.Find(one => one.IsLost) ?? new(rivals[0].Sent, text, text)) with
+        {
+            FailedDecryption = rivals.Select(one => one.FailedDecryption).FirstOrDefault(error => error is not null),
+        };
     }
 
     public bool Matches(Reply other) => IsLost == other.IsLost && JsonNode.DeepEquals(Value, other.Value);
+
+    private static IEnumerable<string> ListErrors(JsonNode? reply) => reply switch
+    {
+        JsonArray items => items.SelectMany(ListErrors),
+        JsonObject fields when fields[ReplyJson.Error] is { } error =>
+            [error is JsonValue ? $"{error}" : ReplyJson.Format(error)],
+        _ => [],
+    };
 }

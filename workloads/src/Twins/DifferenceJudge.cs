@@ -124,11 +124,12 @@ internal sealed class DifferenceJudge
     }
 
     /// <summary>
-    /// Adds the candidate build's hangs and exits to the report, even if no replay has repeated them. Exits caused by
-    /// an open known bug become notes.
+    /// Adds the candidate build's hangs, exits and failed decryptions to the report, even if no replay has repeated
+    /// them. Exits caused by an open known bug become notes.
     /// </summary>
     public TwinReport AddExits(TwinReport report, TwinPair pair)
     {
+        report = pair.Decryptions.AddTo(report);
         foreach (var (exit, sequence) in pair.CandidateExits)
         {
             var text = $"the node exited: {exit.Signature}";

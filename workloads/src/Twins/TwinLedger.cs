@@ -1,11 +1,11 @@
-using Elastickv.Jepsen.Checker.Formats.Upstream;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>Counts what a comparison has compared, and lists what it has not.</summary>
-internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
+internal sealed partial class TwinLedger(IReadOnlyList<RequestTable> tables)
 {
     private const int MaxOddReplies = 8;
 
@@ -19,7 +19,14 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     private readonly Dictionary<string, Suspect> _unrepeatedErrors = new(StringComparer.Ordinal);
     private readonly HashSet<string> _baselineErrors = new(StringComparer.Ordinal);
     private readonly List<string> _unconfirmed = [];
+    private Suspect? _lostValue;
     private int _oddReplies;
+
+    [GeneratedRegex(
+        @"expire|ttl|\b(p?setex|[ep]x(at)?)\b",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Lifetime { get; }
 
     /// <summary>
     /// Whether the candidate gave too many more unreproducible replies than the baseline to be chance.
@@ -36,7 +43,7 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     {
         var varies = result == ReplayResult.BaselineVaries;
         _oddReplies += varies ? -2 : 1;
-        if (varies && !CannotDecrypt(suspect.Actual))
+        if (varies)
             Omit($"{NameReply(suspect)} that varies even on the baseline");
         else
             RecordUnrepeated(suspect);
@@ -45,13 +52,15 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     public void RecordUnrepeated(Suspect suspect)
     {
         Omit($"{NameReply(suspect)} that differed, but not in enough replays");
-        if (suspect.Actual is { IsServerError: true, MayBeFromLoad: false } || CannotDecrypt(suspect.Actual))
+        if (suspect.Actual is { IsServerError: true, MayBeFromLoad: false })
             _unrepeatedErrors.TryAdd(suspect.Actual.Text, suspect);
+        else if (_lostValue is null && IsLossProven(suspect))
+            _lostValue = suspect;
     }
 
     /// <summary>Records the baseline's server errors, which are then tolerated from the candidate.</summary>
-    public void RecordServerErrors(List<Reply> baseline) => _baselineErrors.UnionWith(
-        baseline.Where(reply => reply.IsServerError || CannotDecrypt(reply)).Select(reply => reply.Text));
+    public void RecordServerErrors(List<Reply> baseline) =>
+        _baselineErrors.UnionWith(baseline.Where(reply => reply.IsServerError).Select(reply => reply.Text));
 
     /// <summary>
     /// Checks whether the base has carried out any request of a difference's operation. A bare HTTP row names none.
@@ -64,7 +73,8 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 
     /// <summary>Lists the unreproduced differences that load cannot explain.</summary>
     public IEnumerable<string> ListUnconfirmed() => _unconfirmed.Concat(_unrepeatedErrors
-        .Where(one => !_baselineErrors.Contains(one.Key)).Select(one => Describe(one.Value, "but not in replays")));
+        .Where(one => !_baselineErrors.Contains(one.Key)).Select(one => one.Value).Append(_lostValue).OfType<Suspect>()
+        .Select(one => Describe(one, "but not in replays")));
 
     public void Count(Trial trial)
     {
@@ -125,8 +135,15 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
         }
     }
 
-    /// <summary>Redis has no status by which such an error would count as the server's.</summary>
-    private static bool CannotDecrypt(Reply reply) => reply.IsError && DecryptionFailures.IsCorruption(reply.Text);
+    /// <summary>
+    /// Checks whether a model rejects a read that lacks a stored value, after replies that were all as on the base.
+    /// A value with a lifetime may have expired on a slow machine.
+    /// </summary>
+    private static bool IsLossProven(Suspect suspect) => suspect is { Actual.IsSuccess: true, LosesValue: true }
+        && suspect.Trial.Findings.First() == suspect.At
+        && !suspect.Sequence.Requests.Take(suspect.At).Any(row =>
+            row.IsSleep || Lifetime.IsMatch($"{row.Operation} {row.Arguments}"))
+        && ModelOpinion.Assess(suspect, [], []).Wrong is not null;
 
     private static string NameReply(Suspect suspect) =>
         $"{suspect.Sequence.Table.Protocol}: a reply to {suspect.Actual.Sent.Name}";

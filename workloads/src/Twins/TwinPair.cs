@@ -33,6 +33,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     /// <summary>The first request at which only the candidate stopped answering, without an exit.</summary>
     public Suspect? Hang { get; private set; }
 
+    public FailedDecryptions Decryptions { get; } = new();
+
     public string LastNamespace => Placeholders.FormatNamespace(_spaces);
 
     /// <summary>
@@ -91,7 +93,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             logs.Baseline.AddLatestOf(logs.Candidate);
         CacheHits += isStored ? 1 : 0;
         var trial = new Trial(sequence, isStored ? now : await baseline.SendAsync(sequence, space, stop), now);
-        RecordExits(trial);
+        RecordExits(Decryptions.Add(trial));
         return Keep(trial);
 
         // Do not cache a timeout or exit: it may be chance, and would hide a candidate that always has it.
@@ -124,7 +126,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         {
             var old = store?.Has(ids[at]) != true ? replies[0][next++] : store.Matches(ids[at], now) ? now : [];
             CacheHits += old == now ? 1 : 0;
-            trials.Add(new(sequences[at], old, now));
+            trials.Add(Decryptions.Add(new(sequences[at], old, now)));
         }
 
         if (batch.Where((_, at) => store?.Has(ids[at]) == true).ToList() is [_, ..] skipped)
@@ -247,7 +249,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         var space = Placeholders.FormatNamespace(++_spaces);
         var replies = await Task.WhenAll(
             baseline.SendAsync(sequence, space, stop), candidate.SendAsync(sequence, space, stop));
-        return new(sequence, replies[0], replies[1]);
+        return Decryptions.Add(new(sequence, replies[0], replies[1]));
     }
 
     /// <summary>

@@ -156,8 +156,11 @@ internal sealed record TwinDifference(
 
     /// <summary>Checks whether only the candidate says that it cannot decrypt what a client asks for.</summary>
     public static bool IsUndecryptable(string protocol, string operation, string old, string now) =>
-        (protocol != "admin" || operation.Contains("Raw", StringComparison.Ordinal))
-        && DecryptionFailures.Matches(now) && !DecryptionFailures.Matches(old);
+        IsOfClient(protocol, operation) && DecryptionFailures.Matches(now) && !DecryptionFailures.Matches(old);
+
+    /// <summary>Checks whether a request is about stored values. An admin call may rightly refuse a bad key.</summary>
+    public static bool IsOfClient(string protocol, string operation) =>
+        protocol != "admin" || operation.Contains("Raw", StringComparison.Ordinal);
 
     /// <summary>Trims two long responses to the region where they first differ.</summary>
     public static (string One, string Other) Excerpt(string one, string other)

@@ -26,6 +26,9 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>Whether the reproduction needs what this build or machine lacks.</summary>
     public bool IsUnsupported { get; init; }
 
+    /// <summary>Whether a campaign's time for fixed bugs ended before all rounds were sent.</summary>
+    public bool IsCutShort { get; init; }
+
     public string Status => Verdict switch
     {
         Verdict.Invalid => ShowsBug ? "still there" : "fail",
@@ -46,5 +49,6 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// Checks whether the result only counts as not tested. A fix that a list records reaches every build and machine,
     /// and its reproduction cannot run on all of them.
     /// </summary>
-    public bool IsUntested(KnownIssue issue) => Verdict == Verdict.Unknown && issue.IsFixed && !IsOtherFailure;
+    public bool IsUntested(KnownIssue issue) =>
+        Verdict == Verdict.Unknown && (issue.IsFixed || IsCutShort) && !IsOtherFailure;
 }

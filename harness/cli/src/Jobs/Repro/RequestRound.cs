@@ -1,9 +1,12 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -35,6 +38,9 @@ internal sealed class RequestRound(
     /// <summary>Whether another round would not help: a node is lost, or a life cannot reach its subject.</summary>
     public bool IsFinal { get; private set; }
 
+    /// <summary>Whether a request that raced no other has failed with an error that load does not explain.</summary>
+    public bool HasOddError { get; private set; }
+
     /// <summary>The errors that passed without being named by their rows.</summary>
     public List<string> Refusals => _check.Refusals;
 
@@ -61,8 +67,20 @@ internal sealed class RequestRound(
         IsFinal = exit is not null || sent.Lost is not null;
         if (exit is not null)
             return Label(End(row, Verdict.Invalid, "the node exited", exit.ShortText), _symptoms?.Include(exit));
+        if (FindFailedDecryption(sent) is { } error)
+        {
+            IsFinal = true;
+            var failure = End(row, Verdict.Invalid, "the node cannot decrypt", TextLayout.Clip(error, MaxReply));
+            return Label(failure, _symptoms?.Shows(LifeViolations.Unreadable));
+        }
+
         if (sent.Lost is { Loss: { } loss, Sent.Name: var name })
-            return End(row, row.IsWrongLoss(loss) ? Verdict.Invalid : Verdict.Unknown, $"{name} got no answer", loss);
+        {
+            return row.IsWrongLoss(loss)
+                ? End(row, Verdict.Invalid, $"{name} got no answer", loss)
+                : Abandon(row, $"{name} got no answer", loss);
+        }
+
         _hasRaced &= sent.Overlapped;
         if (row.HalfCloses && ReplyPattern.HasError(reply))
             return Conclude();
@@ -77,7 +95,12 @@ internal sealed class RequestRound(
         var takesAnyError = _model is not null && row.Right is [] or [AnyError];
         if (verdict == Verdict.Unknown
             || (takesAnyError && sent.Sides is [[{ IsServerError: true } or { IsError: true, Code: "NotSent" }]]))
-            return DescribeUnnamed() ?? End(row, Verdict.Unknown, "a request failed", Format(reply));
+        {
+            HasOddError = sent.Sides is [[.., { IsError: true, MayBeFromLoad: false, IsUnsent: false } failed]]
+                && ErrorTexts.Classify($"{failed.Raw![ReplyJson.Error]}") is null;
+            return Abandon(row, "a request failed", Format(reply));
+        }
+
         if (takesAnyError && sent.Sides is [[{ IsError: true } refused]])
             Refusals.Add($"{refused.Sent.Name} was refused: {Format(reply?[ReplyJson.Error])}");
         if (outcome is not null)
@@ -99,8 +122,31 @@ internal sealed class RequestRound(
                 ?? new(Verdict.Unknown, $"the life did not reach its subject: {doubt}") { Details = Shorten(_lines) };
         }
 
+        return DescribeContradiction()
+            ?? (_hasRaced ? new(Verdict.Valid, "") : new(Verdict.Unknown, "the requests of a race did not overlap"));
+    }
+
+    /// <summary>Ends a round that cannot go on. What its earlier replies prove still stands.</summary>
+    private ReproResult Abandon(RequestRow row, string reason, string actual) =>
+        _unnamed is null ? DescribeContradiction() ?? End(row, Verdict.Unknown, reason, actual) : Conclude();
+
+    /// <summary>
+    /// Finds a failed decryption that the row does not name. An admin call may give one if its row allows an error.
+    /// </summary>
+    private string? FindFailedDecryption(RowReply sent)
+    {
+        var errors = sent.Sides.SelectMany(side => side).Where(reply => reply.FailedDecryption is not null).ToList();
+        var row = sent.Row;
+        return errors is [] || row.Right.Exists(DecryptionFailures.Matches) || row.IsWrong(sent.Json, space)
+            ? null
+            : errors.Find(reply => TwinDifference.IsOfClient(row.Protocol, reply.Sent.Operation)
+                || row.Check(sent.Json, space) == Verdict.Unknown)?.FailedDecryption;
+    }
+
+    private ReproResult? DescribeContradiction()
+    {
         if (_model?.FindViolation() is not { } violation)
-            return _hasRaced ? new(Verdict.Valid, "") : new(Verdict.Unknown, "the requests of a race did not overlap");
+            return null;
         var result = new ReproResult(Verdict.Invalid, "the replies contradict each other")
         {
             Details = [.. Shorten(_lines), $"The model says: {violation.Message}"],

@@ -13,6 +13,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 {
     private const int MaxMissesInARow = 10;
 
+    /// <summary>How often an unexplained error may return between clean rounds before they prove nothing.</summary>
+    private const int MaxRelapses = 3;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long rounds may fail to count. Ten that wait for time-outs would take minutes.</summary>
@@ -28,7 +31,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     /// <summary>The number of rounds that must pass; null for the file's default.</summary>
     public int? Rounds { get; init; }
 
-    /// <summary>The time after which the trial succeeds with the rounds passed so far.</summary>
+    /// <summary>The time after which no round begins, so that the bug is not tested.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>
@@ -44,11 +47,20 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     public async Task<ReproResult> RunAsync(CancellationToken stop)
     {
         var (needed, clean, misses, counted) = (Rounds ?? file.Rounds, 0, 0, TimeSpan.Zero);
+        var relapses = 0;
         for (var round = 1; clean < needed && (clean == 0 || _clock.Elapsed < TimeLimit); round++)
         {
             var result = await SendRoundAsync(round, stop);
             if (result.Verdict == Verdict.Invalid && !_round!.IsFinal)
                 ThrowIfRoundsInterfere(round);
+
+            // An HTTP 500 can hide a failed decryption, so rounds that keep failing must not just be replaced.
+            if (result.Verdict == Verdict.Unknown && _round!.HasOddError && misses == 0 && ++relapses == MaxRelapses)
+            {
+                var reason = $"{result.Reason} in round {round}, as in {relapses - 1} others between clean rounds";
+                return result with { Reason = reason, IsOtherFailure = true };
+            }
+
             (clean, misses) = result.Verdict == Verdict.Valid ? (clean + 1, 0) : (clean, misses + 1);
             if (result.Verdict == Verdict.Invalid || _round!.IsFinal)
                 return result with { Reason = $"{result.Reason} in round {round}" };
@@ -59,7 +71,9 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
                 await Task.Delay(Pause, TimeProvider.System, stop);
         }
 
-        return ReproResult.Gone($"every reply was right in {TextLayout.Count(clean, "round")}", _round!.Refusals);
+        return clean < needed
+            ? new(Verdict.Unknown, $"the time sufficed for {clean} of its {needed} rounds") { IsCutShort = true }
+            : ReproResult.Gone($"every reply was right in {TextLayout.Count(clean, "round")}", _round!.Refusals);
     }
 
     /// <summary>
