@@ -11,6 +11,9 @@ namespace Elastickv.Jepsen.Harness.Clusters.Builds;
 /// </remarks>
 internal sealed class BuildFile : IDisposable
 {
+    /// <summary>Begins the part of an <see cref="Identity"/> that no other command has.</summary>
+    public const char Unidentified = '+';
+
     private readonly Lock _lock = new();
     private readonly string _path;
     private readonly string _target;
@@ -32,11 +35,12 @@ internal sealed class BuildFile : IDisposable
         Digest = Hash(_content);
         foreach (var part in BuildParts.List(path))
             _parts[part] = (FileStamp.Read(part), Hash(part));
-        HidesProgram = _parts.Count == 0 && BuildParts.HidesProgram(path);
+        HidesProgram = BuildParts.HidesProgram(path);
         WholeDigest = _parts.Count == 0
             ? Digest
             : Convert.ToHexStringLower(SHA256.HashData(
                 Convert.FromHexString(Digest + string.Concat(_parts.Values.Select(part => part.Digest)))));
+        Identity = HidesProgram ? $"{WholeDigest}{Unidentified}{Guid.NewGuid():N}" : WholeDigest;
     }
 
     /// <summary>The SHA-256 of the file.</summary>
@@ -44,6 +48,9 @@ internal sealed class BuildFile : IDisposable
 
     /// <summary>The digest of the file and its parts. It changes with the binary behind an unchanged wrapper.</summary>
     public string WholeDigest { get; }
+
+    /// <summary>The name of its stored results. If it hides its program, only this command finds them.</summary>
+    public string Identity { get; }
 
     /// <summary>Whether it is a wrapper whose program cannot be found, so that a rebuild goes unnoticed.</summary>
     public bool HidesProgram { get; }

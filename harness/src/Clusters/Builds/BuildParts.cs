@@ -18,14 +18,30 @@ internal static partial class BuildParts
     }
 
     /// <summary>Checks whether a script starts a program that its words do not name, as through a variable.</summary>
-    public static bool HidesProgram(string program) =>
-        ReadScript(File.ResolveLinkTarget(program, returnFinalTarget: true)?.FullName ?? program) is { } script
-        && script.Contains("exec ", StringComparison.Ordinal) && !List(program).Any();
+    public static bool HidesProgram(string program) => HidesProgram(program, []);
 
-    private static IEnumerable<string> ListNamedBy(string program)
+    /// <summary>Only the last line that hands over counts, since the others may name mere helpers.</summary>
+    private static bool HidesProgram(string program, HashSet<string> visited)
     {
-        var target = File.ResolveLinkTarget(program, returnFinalTarget: true)?.FullName ?? program;
-        if (ReadScript(target) is not { } script)
+        if (!visited.Add(program))
+            return true;
+        var lines = ReadScript(Resolve(program))?.Replace("\\\n", " ", StringComparison.Ordinal).Split('\n')
+            .Where(line => !line.TrimStart().StartsWith('#')).ToList();
+        if (lines?.FindLast(HandOver().IsMatch) is not { } start)
+            return false;
+        var names = Variable().Matches(start).Select(name => $"{name.Groups["name"].Value}=").ToList();
+        var settings = lines.Where(line => names.Exists(name => line.Contains(name, StringComparison.Ordinal)));
+        return ListNamedBy(program, string.Join('\n', settings.Append(start))).All(one => HidesProgram(one, visited));
+    }
+
+    private static string Resolve(string program) =>
+        File.ResolveLinkTarget(program, returnFinalTarget: true)?.FullName ?? program;
+
+    /// <param name="part">The lines of the script to search; null for all.</param>
+    private static IEnumerable<string> ListNamedBy(string program, string? part = null)
+    {
+        var target = Resolve(program);
+        if ((part ?? ReadScript(target)) is not { } script)
             return BuildFile.CanRead($"{target}.dll") ? [$"{target}.dll"] : [];
 
         // The system's own tools are no part of a build, and differ between machines that share stored results.
@@ -55,6 +71,11 @@ internal static partial class BuildParts
 
     [GeneratedRegex(@"\$(?<name>\w+)|\$\{(?<name>\w+)\}", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Variable();
+
+    /// <summary>Matches a line that replaces the process, or passes on the script's arguments.</summary>
+    [GeneratedRegex(
+        @"\bexec +[^ <>0-9]|\bexec[lv]|\$\{?[@*]|sys\.argv\[1:\]", RegexOptions.ExplicitCapture, 60_000)]
+    private static partial Regex HandOver();
 
     /// <summary>Matches the text between quotes, which may have spaces, or else one word.</summary>
     [GeneratedRegex("""(?<=["'])/[^"'\n\0]*/[\w.+@-]+(?=["'])|[\w./+@-]+""", RegexOptions.None, 60_000)]

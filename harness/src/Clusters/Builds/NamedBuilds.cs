@@ -58,7 +58,7 @@ internal sealed class NamedBuilds : IDisposable
         from file in Current.Value?._files ?? []
         where file.Value.Value.HidesProgram
         orderby file.Key
-        select $"{file.Key} names no program, so a rebuild behind it goes unnoticed: write the program's path in it.";
+        select $"{file.Key} names no program, so no result of it is reused or resumed: write the program's path in it.";
 
     /// <summary>Returns the image that a name meant when it was first looked up on this Engine.</summary>
     public static EngineImage PinImage(string engine, string name, EngineImage found) =>

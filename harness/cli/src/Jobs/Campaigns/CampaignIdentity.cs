@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Nemesis;
@@ -68,7 +69,12 @@ internal static class CampaignIdentity
             [SharedSuite] = Subjects.SuiteVersion,
         };
         foreach (var subject in order.Subjects)
-            shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
+        {
+            shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed
+                ? identity[$"node {subject.DriverName}"].Split(BuildFile.Unidentified)[0]
+                : "reference";
+        }
+
         if (order.IsSeparate)
             shared["--separate"] = "given";
         if (order.LastGood is { } lastGood)

@@ -90,12 +90,12 @@ internal static class Subjects
 
     /// <summary>
     /// Returns the digest under which a build's results may be used again. That of a wrapper also covers the programs
-    /// that it starts.
+    /// that it starts, or else is new in each command.
     /// </summary>
     public static async Task<string?> IdentifyAsync(
         RunSubject subject, EngineAddress? engine, CancellationToken stop) =>
         subject is { Driver: RunSubject.ProcessDriver, IsNamed: true } && NamedBuilds.Pin(subject.Node) is { } named
-            ? Sha256 + named.WholeDigest
+            ? Sha256 + named.Identity
             : await DigestAsync(subject, engine, stop);
 
     public static async Task<EngineImage> FindImageAsync(string name, EngineAddress? engine, CancellationToken stop)
