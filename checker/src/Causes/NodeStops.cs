@@ -85,13 +85,25 @@ internal static partial class NodeStops
         return error.IsCrash || error.Signature.Length == 0 ? error with { Signature = $"exit {code}".TrimEnd() } : error;
     }
 
+    /// <summary>A fault excuses an exit only while it lasts, and a crash only by failing the node's writes.</summary>
+    private static bool IsExcused(RunRecord run, RunEvent happened, bool hasCrashed) => happened.Name switch
+    {
+        StartReason.KillSwitch => !hasCrashed,
+        ExitReason.Excused => Period.Faults(run.Timeline).Any(fault => fault.Covers(happened.Time)
+            && (!hasCrashed || (fault.Does(FaultActions.FailsWrites) && fault.Nodes.Intersect(happened.Nodes).Any()))),
+        _ => false,
+    };
+
     private static NodeStopKind Classify(RunRecord run, RunEvent happened, int? code, NodeError error)
     {
-        if (happened.Name is ExitReason.Host or ExitReason.Excused or StartReason.KillSwitch)
+        // The suite kills a node that has halted, after asking it for its stacks.
+        var isKilled = new NodeExited(code, null).Signal == NodeExited.SigKill;
+        var hasCrashed = error.IsCrash && code is not null && !isKilled;
+        if (happened.Name is ExitReason.Host || IsExcused(run, happened, hasCrashed))
             return NodeStopKind.Allowed;
         if (HasSpoiltDisk(run, happened.Nodes.FirstOrDefault(), happened.Time))
             return NodeStopKind.Allowed;
-        if (new NodeExited(code, null).Signal == NodeExited.SigKill)
+        if (isKilled)
             return NodeStopKind.Killed;
         if (happened.Kind != RunEventKind.NodeStart)
             return NodeStopKind.Unprovoked;

@@ -64,7 +64,12 @@ internal sealed class NodeKeeper : INodeKeeper
     public bool IsLost(INode node) => node.State == NodeState.Stopped && !IsAtWork(node)
         && Find(node).Status is { Health: Health.Lost, Supervision: Supervision.Watched };
 
-    public void Excuse(INode node) => Find(node).Apply(status => status.ExpectExit());
+    public void Excuse(INode node)
+    {
+        // An exit that no watch has noticed yet precedes the fault.
+        Find(node).RecordExit(_timeline);
+        Find(node).Apply(status => status.ExpectExit());
+    }
 
     /// <summary>Marks a node as lost because it keeps exiting.</summary>
     public void GiveUp(INode node) => _starter.GiveUp(Find(node));
@@ -108,7 +113,6 @@ internal sealed class NodeKeeper : INodeKeeper
     public async Task<bool> StartExcusedAsync(INode node, string reason, CancellationToken cancellationToken)
     {
         using var turn = await Find(node).Lock.TakeAsync(cancellationToken);
-        Find(node).RecordExit(_timeline);
         Excuse(node);
         Find(node).HasDamagedDisk |= reason == StartReason.SpoiltDisk;
         return await _starter.StartAsync(Find(node), reason, cancellationToken);
