@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -136,9 +135,8 @@ internal sealed class SymptomTests
     public void Whatever_is_avoided_has_a_reproduction_that_takes_seconds() => Assert.That(
         from issue in Files.Issues
         where issue.Avoid is not null
-        group issue by JsonSerializer.Serialize(issue.Avoid) into same
-        where !same.Any(issue => Files.FindRequests(issue) is { Rounds: <= 10 })
-        select same.First().Id,
+        where !Files.Issues.Any(one => TrialOrder.StandsFor(one, issue) && Files.FindRequests(one) is { Rounds: <= 10 })
+        select issue.Id,
         Is.Empty);
 
     private static KnownIssue Find(string id) => Files.Issues.Single(issue => issue.Id == id);
