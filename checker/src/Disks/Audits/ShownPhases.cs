@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
-using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
@@ -48,17 +47,13 @@ internal static class ShownPhases
     /// <summary>The index of the first rotation of each purpose that any log still holds.</summary>
     private static Dictionary<KeyPurpose, ulong> Rotations(RunRecord run, DiskKeys keys)
     {
-        // Other checkers report unreadable data.
-        var ignored = new AuditNotes();
         var committed = CommittedLog.Of(run);
         var first = new Dictionary<KeyPurpose, ulong>();
-        foreach (var image in run.Disks)
+        foreach (var entry in run.Disks.SelectMany(image => KeyEntries.Of(image, keys).All))
         {
-            DiskWalk.Entries(image, ignored, entry =>
-            {
-                if (!committed.IsLost(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation } rotation)
-                    first[rotation.Purpose] = Math.Min(entry.Index, first.GetValueOrDefault(rotation.Purpose, ulong.MaxValue));
-            });
+            if (!committed.IsLost(entry)
+                && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation, Purpose: var use })
+                first[use] = Math.Min(entry.Index, first.GetValueOrDefault(use, ulong.MaxValue));
         }
 
         return first;

@@ -62,7 +62,7 @@ internal sealed class RegistryChecker : IChecker
             rules.JudgeOverTime([.. node]);
         var writers = KnownWriters.Of(run, keys);
         rules.JudgeAgainstLog(states, Registered(run, keys, writers));
-        rules.JudgeUnlogged(states, writers, LoggedVersions.Of(run, keys, CommittedLog.Of(run)));
+        rules.JudgeUnlogged(states, writers, new(() => LoggedVersions.Of(run, keys, CommittedLog.Of(run))));
         foreach (var image in run.Disks)
             rules.JudgeLog(image);
         foreach (var finding in KeptEpochs.Check(run.Timeline))

@@ -123,17 +123,17 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     /// Reports writer registry rows that no Raft entry created. A row is checked only if the log is complete from the
     /// entry that introduced its key.
     /// </summary>
-    public void JudgeUnlogged(IEnumerable<RegistryState> states, KnownWriters writers, LoggedVersions log)
+    public void JudgeUnlogged(IEnumerable<RegistryState> states, KnownWriters writers, Lazy<LoggedVersions> log)
     {
         foreach (var state in states)
         {
-            var reach = state.MayBeAhead ? Math.Max(state.Index, log.Last) : state.Index;
             foreach (var row in state.Rows.Values.Where(row =>
                 writers.BroughtAt(row.KeyId) is { } brought
                 && brought <= state.Index
-                && log.HasAll(brought, reach) && !log.HasUnlisted
                 && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)
-                && !IsCarriedOver(row, brought)))
+                && !IsCarriedOver(row, brought)
+                && log.Value.HasAll(brought, Math.Max(state.Index, state.MayBeAhead ? log.Value.Last : 0))
+                && !log.Value.HasUnlisted))
                 Found(state, row, KeyStateKinds.RegistryNotLogged,
                     $"lists {Describe(row)} in epoch {row.LastSeen}, which no log entry registers, although the log is "
                         + "complete since that key was introduced");
@@ -151,8 +151,11 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     public void JudgeLog(DiskImage image)
     {
         var before = new Dictionary<(uint KeyId, ulong FullNode), Stack<(WalEntry Entry, ushort Epoch)>>();
+        var ofKeys = KeyEntries.Of(image, keys).All.Select(entry => entry.Index).ToHashSet();
         DiskWalk.Entries(image, notes, (log, entry) =>
         {
+            if (!ofKeys.Contains(entry.Index))
+                return;
             foreach (var registration in OpenedEntries.EncryptionOf(entry, keys)?.Registrations ?? [])
             {
                 notes.Count("registrations");

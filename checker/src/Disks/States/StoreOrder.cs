@@ -20,7 +20,8 @@ internal sealed class StoreOrder
         DiskWalk.Rows(image, ignored, source =>
         {
             if (source is PebbleRows pebble)
-                order._applied.AddRange(pebble.Applied());
+                order._applied.AddRange(
+                    Derived.From(source.File, typeof(StoreOrder), () => pebble.Applied().ToList()));
         });
         order._applied.Sort();
         return order;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Upstream;
@@ -84,10 +85,12 @@ internal sealed class Inventory
     {
         if (key.Length < 2 || _layouts[key[1]] is not { } layouts)
             return null;
-        for (var at = 0; at < layouts.Count; at++)
+        foreach (var layout in CollectionsMarshal.AsSpan(layouts))
         {
-            if (layouts[at].Covers(key))
-                return layouts[at];
+            // Prefixes begin and end alike, so the byte before the last rules out most.
+            if (layout.Bytes is var prefix && prefix.Length <= key.Length && key[prefix.Length - 2] == prefix[^2]
+                && layout.Covers(key))
+                return layout;
         }
 
         return null;

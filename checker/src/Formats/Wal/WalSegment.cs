@@ -29,7 +29,7 @@ internal sealed class WalSegment(DiskFile file)
         while (true)
         {
             var start = cursor.Position;
-            if (!TryReadFrame(cursor, start, out var frame, out var filling))
+            if (!TryReadFrame(cursor, start, out var frame, out var isPadded))
                 yield break;
             if (!TryParse(frame, out var type, out var crc, out var data))
             {
@@ -46,22 +46,23 @@ internal sealed class WalSegment(DiskFile file)
             }
 
             chain = next;
-            yield return new WalRecord(type, content, start, cursor.Position, intact && !filling.AsSpan().ContainsAnyExcept((byte)0));
+            yield return new WalRecord(type, content, start, cursor.Position, intact && isPadded);
         }
     }
 
     /// <param name="start">The record's offset.</param>
-    /// <param name="filling">The padding, which should be zero and which no checksum covers.</param>
-    private bool TryReadFrame(FileCursor cursor, long start, out byte[] frame, out byte[] filling)
+    /// <param name="isPadded">Whether the padding is zero. No checksum covers it.</param>
+    private bool TryReadFrame(FileCursor cursor, long start, out byte[] frame, out bool isPadded)
     {
-        (frame, filling) = ([], []);
+        (frame, isPadded) = ([], false);
+        Span<byte> word = stackalloc byte[sizeof(ulong)];
         if (cursor.Left == 0)
         {
             Stop = new WalStop(start, WalStopReason.EndOfFile, "the file ends after a whole record");
             return false;
         }
 
-        if (!cursor.TryRead(sizeof(ulong), out var word))
+        if (cursor.Left < word.Length || !cursor.TryFill(word))
         {
             Stop = new WalStop(start, WalStopReason.TornTail, "the file ends inside a length field");
             return false;
@@ -76,8 +77,12 @@ internal sealed class WalSegment(DiskFile file)
 
         var size = (long)(length & LengthMask);
         var padding = (length >> 63) != 0 ? (long)(length >> 56) & 7 : 0;
-        if (cursor.TryRead(size, out frame) && cursor.TryRead(padding, out filling))
+        if (cursor.TryRead(size, out frame) && padding <= cursor.Left && cursor.TryFill(word[..(int)padding]))
+        {
+            isPadded = !word[..(int)padding].ContainsAnyExcept((byte)0);
             return true;
+        }
+
         Stop = size + padding > cursor.Left + frame.Length && size < FileCursor.MaximumPiece
             ? new WalStop(start, WalStopReason.TornTail, $"the file ends inside a record of {size} bytes")
             : new WalStop(start, WalStopReason.Damaged, $"a length field claims {size} bytes");
