@@ -36,6 +36,8 @@ internal sealed record ClusterConfiguration
 
     public int? BasePort { get; init; }
 
+    public bool OpensPorts { get; init; }
+
     public bool CleansUp { get; init; } = true;
 
     public IDockerEndpointAuthenticationConfiguration Endpoint { get; init; } = TestcontainersSettings.OS.DockerEndpointAuthConfig ?? new AnyEngine();

@@ -42,6 +42,7 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         await Task.WhenAll(_volumes.CreateAsync(), networking);
         cancellationToken.ThrowIfCancellationRequested();
         var network = await networking;
+        _published.Check(cluster, network.IsReachable);
         ImmutableArray<(string Id, IPAddress Address)> members = [.. cluster.NodeIds.Select((id, index) => (id, network.Addresses.Node(index)))];
         ImmutableArray<NodePlace> places = cluster.OnlyNode is { } only ? [only] : [.. members.Select(member => new NodePlace(member.Id, member.Address, members))];
         var toolboxes = places.Select((place, index) => StartToolboxAsync(place, network, index)).ToList();

@@ -79,6 +79,12 @@ public sealed class ElastickvClusterBuilder
     public ElastickvClusterBuilder WithBasePort(int port) => new(_configuration with { BasePort = port });
 
     /// <summary>
+    /// Allows the nodes' ports to be published on all interfaces, as a remote Engine needs. They have no
+    /// authentication.
+    /// </summary>
+    public ElastickvClusterBuilder WithOpenPorts() => new(_configuration with { OpensPorts = true });
+
+    /// <summary>
     /// Sets whether the Testcontainers reaper removes the cluster if the test process dies. On by default, which
     /// requires the reaper's image.
     /// </summary>

@@ -16,4 +16,7 @@ public sealed class ElastickvException : Exception
         : base(message, innerException)
     {
     }
+
+    /// <summary>Whether the cluster was refused because it would open its ports on all interfaces.</summary>
+    internal bool NeedsOpenPorts { get; init; }
 }

@@ -27,6 +27,21 @@ internal sealed class PublishedPorts(Uri engine, string? hostOverride)
         ? known
         : Dns.GetHostAddresses(Host).OrderBy(found => found.AddressFamily).First();
 
+    /// <summary>Refuses a cluster whose ports would open on all interfaces, unless it allows that.</summary>
+    /// <param name="isReachable">Whether this process reaches the containers without published ports.</param>
+    public void Check(ClusterConfiguration cluster, bool isReachable)
+    {
+        var isPublished = cluster.BasePort is not null || !isReachable;
+        if (cluster.OpensPorts || (cluster.OnlyNode is null && (AreOnLoopback || !isPublished)))
+            return;
+        throw new ElastickvException(
+            $"the nodes' ports have no authentication, and would open on all interfaces of {Host}: "
+            + $"allow that with {nameof(ElastickvClusterBuilder.WithOpenPorts)}, or use a local Engine")
+        {
+            NeedsOpenPorts = true,
+        };
+    }
+
     /// <summary>Binds a container's published ports to loopback if no remote access is needed.</summary>
     public void Restrict(CreateContainerParameters container)
     {

@@ -1,3 +1,4 @@
+using System.Net;
 using Docker.DotNet.Models;
 
 namespace Testcontainers.Elastickv.Tests;
@@ -18,5 +19,33 @@ public sealed class PublishedPortsTests
         ports.Restrict(new CreateContainerParameters { HostConfig = new HostConfig { PortBindings = bindings } });
 
         Assert.That((ports.Host, binding.HostIP), Is.EqualTo((host, bound)));
+    }
+
+    [TestCase("unix:///var/run/docker.sock", null, false, ExpectedResult = false)]
+    [TestCase("unix:///var/run/docker.sock", "host.docker.internal", false, ExpectedResult = true)]
+    [TestCase("tcp://engine.example:2375", null, false, ExpectedResult = true)]
+    [TestCase("tcp://engine.example:2375", null, true, ExpectedResult = false)]
+    public bool Ports_open_on_all_interfaces_only_if_allowed(string engine, string? hostOverride, bool isReachable)
+    {
+        var ports = new PublishedPorts(new Uri(engine), hostOverride);
+        var cluster = new ClusterConfiguration { Image = "image" };
+
+        Assert.That(IsRefused(cluster with { OpensPorts = true, BasePort = 7000 }), Is.False);
+        Assert.That(IsRefused(cluster with { BasePort = 7000 }), Is.EqualTo(!ports.AreOnLoopback));
+        Assert.That(IsRefused(cluster with { OnlyNode = new("n1", IPAddress.Loopback, []) }), Is.True);
+        return IsRefused(cluster);
+
+        bool IsRefused(ClusterConfiguration one)
+        {
+            try
+            {
+                ports.Check(one, isReachable);
+                return false;
+            }
+            catch (ElastickvException refusal)
+            {
+                return refusal.NeedsOpenPorts;
+            }
+        }
     }
 }

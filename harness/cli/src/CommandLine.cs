@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Builds;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -57,6 +58,7 @@ internal static class CommandLine
             if (ProjectOptions.Announce(parsed) is { } project)
                 output.WriteLine(project);
             OutdatedFiles.Warn(parsed, error);
+            OpenPorts.AreAllowed = OpenPortsOption.Read(parsed);
             var configuration = Configure(output, error);
             var code = await (FormatsOption.Read(parsed)?.Apply(Invoke) ?? Invoke());
             return builds.Loss is { } loss ? throw new BadInputException(loss) : code;
@@ -151,6 +153,7 @@ internal static class CommandLine
             CompletionCommand.Create(),
         };
         FormatsOption.Install(root);
+        OpenPortsOption.Install(root);
         ProjectOptions.Install(root);
         DetailedHelp.Install(root);
         return root;

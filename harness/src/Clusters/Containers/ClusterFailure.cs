@@ -12,6 +12,10 @@ internal static class ClusterFailure
     {
         EngineException { Status: not null } => Refused(failure.Message, failure, options),
         DockerApiException refusal => Refused(EngineException.MessageOf(refusal.ResponseBody) ?? refusal.Message, failure, options),
+        ElastickvException { NeedsOpenPorts: true } => new ClusterException(
+            "the nodes' ports have no authentication, and would open on all interfaces of the Docker Engine at "
+            + $"{options.Engine}: add {OpenPorts.Option} if you trust its network, or use a local Engine.",
+            failure),
         ElastickvException => new ClusterException($"{failure.Message}: name another image with --image, or free networks with docker network prune.", failure),
         IOException or UnauthorizedAccessException => new ClusterException($"the run's folder {options.RunDirectory} cannot be prepared: {failure.Message}", failure),
         _ => null,

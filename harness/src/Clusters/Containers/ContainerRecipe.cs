@@ -37,6 +37,8 @@ internal sealed class ContainerRecipe(
         builder = disks.Folders.Aggregate(builder, (all, disk) => all.WithDisk(disk.Key, disk.Value));
         if (options.OnlyNode is { } only)
             builder = builder.WithOnlyNode(only);
+        if (OpenPorts.AreAllowed)
+            builder = builder.WithOpenPorts();
         return (options.BasePort is { } port ? builder.WithBasePort(port) : builder).Build();
     }
 

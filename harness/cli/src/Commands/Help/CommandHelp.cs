@@ -24,7 +24,8 @@ internal static class CommandHelp
         ("Clients", ["--workload", "--rate", "--concurrency", "--value-size", "--value-shape", "--client"]),
         ("Nodes",
             ["--driver", "--nodes", "--groups", "--node-arg", "--node-env", "--no-encryption", "--kek-service",
-                "--admin-binary", "--upgrade-from", "--commit", "--defect", "--engine", "--base-port"]),
+                "--admin-binary", "--upgrade-from", "--commit", "--defect", "--engine", "--base-port",
+                "--open-ports"]),
         ("Repeating and comparing", ["--repeat", "--against", "--same-answers", "--approved-changes",
             "--bisect", "--cause", "--baseline"]),
     ];
