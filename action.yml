@@ -43,7 +43,7 @@ inputs:
   node-args:
     description: Arguments to add to every node, one on each line
   node-env:
-    description: Variables to set for every node, one NAME=VALUE on each line
+    description: Variables to set for every node, one NAME=VALUE on each line. The artifact holds the values
   no-encryption:
     description: Whether the nodes run without encryption (true or false)
   groups:

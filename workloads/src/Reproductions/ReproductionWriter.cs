@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Plans;
@@ -44,7 +45,8 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
     public string Format(RequestTable table, Route route, int rounds, List<string> rows)
     {
         var options = (settings?.Tuning.ExtraVariables.AsEnumerable() ?? [])
-            .Concat(route.Setting?.Env.AsEnumerable() ?? []).Select(one => $"--node-env={one.Key}={one.Value}")
+            .Select(one => MaskedVariables.FormatArgument($"{one.Key}={one.Value}"))
+            .Concat(route.Setting?.Env.Select(one => $"{MaskedVariables.Option}={one.Key}={one.Value}") ?? [])
             .Concat(route.Setting is { Args.IsEmpty: false } row ? [$"--setting={row.Name}"] : []).ToList();
         var arguments = (settings?.Tuning.ExtraArguments ?? [])
             .Concat(route.Ranges is null ? [] : [$"--{Flags.ShardRanges}={route.Ranges}"]);

@@ -26,8 +26,12 @@ internal sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The arguments added to the suite's own flags on every node's command line.</summary>
     public ImmutableArray<string> Arguments { get; init; } = [];
 
-    /// <summary>The variables added to every node's environment, each as <c>NAME=VALUE</c>.</summary>
-    public ImmutableArray<string> Variables { get; init; } = [];
+    /// <summary>The variables added to every node's environment, each as <c>NAME=***</c>.</summary>
+    public ImmutableArray<string> Variables
+    {
+        get;
+        init => field = value.IsDefaultOrEmpty ? value : [.. value.Select(MaskedVariables.Format)];
+    } = [];
 
     /// <summary>The bugs deliberately enabled in the node under test, if any.</summary>
     public string? Defect { get; init; }

@@ -18,4 +18,9 @@ internal static class Variables
     public const string ElectionTimeout = $"{Prefix}RAFT_ELECTION_MS", Heartbeat = $"{Prefix}RAFT_HEARTBEAT_MS";
     public const string CatchUpEntries = $"{Prefix}RAFT_CATCH_UP_ENTRIES", Retention = $"{Prefix}MVCC_RETENTION_MS";
     public const string GcpEndpoint = $"{Prefix}GCP_KMS_ENDPOINT", GcpToken = $"{Prefix}GCP_KMS_TOKEN";
+
+    /// <summary>Checks whether a variable is known to hold no secret.</summary>
+    public static bool IsHarmless(string name) => name is SyncMode or SnapshotCount or SpoolReserve
+        or ConnectionsPerPeer or HeavyCommandSlots or RedisDeduplication or DynamoDeduplication or Profile or Defect
+        or ElectionTimeout or Heartbeat or CatchUpEntries or Retention;
 }

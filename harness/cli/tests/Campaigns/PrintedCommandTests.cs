@@ -21,7 +21,8 @@ internal sealed class PrintedCommandTests
 
     [TestCase("--groups 1")]
     [TestCase("--known-issues elastickv --accept-known --node-binary /bin/true --upgrade-from /bin/false")]
-    [TestCase("--node-arg=--seed --node-arg \"a b's\" --node-env 'A=x=$y' --defect stale-read --no-encryption")]
+    [TestCase("--node-arg=--seed --node-arg \"a b's\" --node-env PATH --defect stale-read --no-encryption")]
+    [TestCase("--node-env 'ELASTICKV_PROFILE=x=$y'")]
     [TestCase("--groups 2 --kek-service gcp --keys-in-scope")]
     public async Task Every_command_of_the_gate_and_of_a_pull_request_gives_its_plan_byte_for_byte(string options)
     {

@@ -36,7 +36,7 @@ internal sealed class ReplayTests : IDisposable
             Assert.That((subject.Node, subject.Client), Is.EqualTo((Binary, "raw")));
             Assert.That(subject.Digest, Is.EqualTo($"sha256:{Convert.ToHexStringLower(SHA256.HashData("one"u8))}"));
             Assert.That(subject.Arguments, Is.EqualTo(["--x=1"]));
-            Assert.That(subject.Variables, Is.EqualTo(["A=b=c"]));
+            Assert.That(subject.Variables, Is.EqualTo(["A=***"]));
             Assert.That((replay.Recorded?.Commit, replay.Recorded?.Suite), Is.EqualTo(("abc", Subjects.SuiteVersion)));
             Assert.That(SubjectText.Change(recorded, subject), Is.Null);
         });

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Features;
@@ -25,10 +26,10 @@ internal sealed class NodeSetupOptions : SettingOptions
             + "Can be repeated. It is stored in the plan.",
             (settings, arguments) => settings with { NodeArgs = [.. settings.NodeArgs, .. arguments] });
         Add<string[]>(
-            "--node-env",
-            "Sets NAME=VALUE in every node's environment. Can be repeated. "
-            + "It is stored in the plan, so give no secrets.",
-            (settings, texts) => settings with { NodeEnv = settings.NodeEnv.SetItems(texts.Select(ParseVariable)) });
+            MaskedVariables.Option,
+            "Sets NAME=VALUE in every node's environment; NAME alone passes on your own value. Can be repeated. "
+            + "Reports mask the value, but the plan stores it.",
+            (settings, texts) => settings with { NodeEnv = settings.NodeEnv.SetItems(ParseVariables(texts)) });
         Add<string[]>(
             FeaturesOption,
             "Declares that the build has an operation, and under which names, as in \"retire call=RetireKey\". "
@@ -79,9 +80,16 @@ internal sealed class NodeSetupOptions : SettingOptions
                 $"--admin-binary {ShellWords.Quote(path)} is not an executable file: "
                 + "build it with go build ./cmd/elastickv-admin, or leave the option out.");
 
-    private static KeyValuePair<string, string> ParseVariable(string text) => text.Split('=', 2) is [{ Length: > 0 } name, var value]
-        ? KeyValuePair.Create(name, value)
-        : throw new BadInputException($"--node-env {ShellWords.Quote(text)} sets no variable: write NAME=VALUE.");
+    /// <summary>Printed commands give only names, so a value that the project file adds comes first.</summary>
+    private static IEnumerable<KeyValuePair<string, string>> ParseVariables(string[] texts) => texts
+        .Where(text => text.Contains('=') || !texts.Any(one => one.StartsWith($"{text}=", StringComparison.Ordinal)))
+        .Select(text => text.Split('=', 2) switch
+        {
+            [{ Length: > 0 } name, var value] => KeyValuePair.Create(name, value),
+            [{ Length: > 0 } name] when Environment.GetEnvironmentVariable(name) is { } own => new(name, own),
+            _ => throw new BadInputException(
+                $"--node-env {ShellWords.Quote(text)} sets no variable: write NAME=VALUE, or export NAME first."),
+        });
 
     private static KeyServiceKind ParseService(string name) =>
         Enum.GetValues<KeyServiceKind>().Where(service => NameOf(service) == name).Cast<KeyServiceKind?>()

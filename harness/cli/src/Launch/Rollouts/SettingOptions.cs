@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -19,7 +20,9 @@ internal abstract class SettingOptions
         {
             if (parsed.GetResult(option) is not { Implicit: false } given)
                 continue;
-            var arguments = given.Tokens.Select(token => $"{option.Name}={token.Value}").DefaultIfEmpty(option.Name);
+            var arguments = given.Tokens.Select(token => option.Name == MaskedVariables.Option
+                ? MaskedVariables.FormatArgument(token.Value)
+                : $"{option.Name}={token.Value}").DefaultIfEmpty(option.Name);
 
             // Applying it once refuses a bad value before anything is started. An option that returns the very
             // settings that it got has no effect, and is not repeated in printed commands.

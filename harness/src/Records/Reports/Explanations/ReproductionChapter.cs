@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -56,7 +58,10 @@ internal static class ReproductionChapter
         var fits = text.Length + plan.Sum(line => line.Length + 1) < BugReport.MaxLength;
         text.Paragraph(
             $"To replay the run, save {(fits ? "the plan below" : "the attached plan")} as `plan.json` and run this command. "
-            + "Timing varies, so it may take several attempts.");
+            + "Timing varies, so it may take several attempts."
+            + (run.Plan.Settings.NodeEnv.Keys.All(Variables.IsHarmless) ? ""
+                : fits ? " First fill in the masked values of `node-env`."
+                : " The plan holds the values of `node-env`: remove any secret."));
         text.Paragraph(Markdown.Block([FormatCommand(RunSubject.In(run.Timeline))], "sh"));
         if (fits)
             text.Paragraph("<details><summary>plan.json</summary>").Paragraph(Markdown.Block(plan, "json")).Paragraph("</details>");
@@ -85,7 +90,11 @@ internal static class ReproductionChapter
     private static List<string> ReadPlan(StoredRun run)
     {
         var options = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
-        using var plan = JsonDocument.Parse(File.ReadAllText(run.Folder.Plan), options);
+        var whole = JsonNode.Parse(File.ReadAllText(run.Folder.Plan), documentOptions: options)!;
+        var variables = whole["settings"]?["node-env"]?.AsObject() ?? [];
+        foreach (var name in variables.Select(one => one.Key).Where(name => !Variables.IsHarmless(name)).ToList())
+            variables[name] = MaskedVariables.Mask;
+        using var plan = JsonDocument.Parse(whole.ToJsonString());
         var members = plan.RootElement.EnumerateObject().Select(member => $"{JsonSerializer.Serialize(member.Name)}: {Format(member.Value)}");
         return [.. $"{{\n{string.Join(",\n", members)}\n}}".Split('\n')];
 

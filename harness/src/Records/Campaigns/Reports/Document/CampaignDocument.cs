@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -115,7 +116,8 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
         foreach (var fact in Campaign.Tested.Facts)
             yield return fact;
         var options = Campaign.Runs.Select(run => run.Plan.Settings.Tuning)
-            .Select(node => node.ExtraVariables.Select(pair => $"{pair.Key}={pair.Value}").Concat(node.ExtraArguments))
+            .Select(node => node.ExtraVariables.Select(pair => MaskedVariables.Format($"{pair.Key}={pair.Value}"))
+                .Concat(node.ExtraArguments))
             .ToList();
         var shared = options.FirstOrDefault([]).Where(option => options.TrueForAll(run => run.Contains(option)));
         if (string.Join(' ', shared) is { Length: > 0 } text)
