@@ -106,6 +106,17 @@ internal sealed class RefusalCheckerTests
         Check(Start(StartReason.SpoiltDisk, "refused: exit 1: entries were lost"), new RunEvent(3_000_000_000, RunEventKind.NodeExit, ExitReason.Excused, ["n2"], "exit 1: no space left")).Verdict,
         Is.EqualTo(Verdict.Valid));
 
+    [TestCase("key-service-outage", 3, "exit 1: kek-unwrap rotation DEK", ExpectedResult = Verdict.Valid)]
+    [TestCase("key-service-outage", 5, "exit 1: kek-unwrap rotation DEK", ExpectedResult = Verdict.Invalid)]
+    [TestCase("key-service-outage", 3, "exit 2: panic: nil map", ExpectedResult = Verdict.Invalid)]
+    [TestCase("disk-full", 3, "exit 2: panic: no space left", ExpectedResult = Verdict.Valid)]
+    [TestCase("disk-full", 5, "exit 2: panic: no space left", ExpectedResult = Verdict.Invalid)]
+    public Verdict A_fault_excuses_its_own_kind_of_exit_while_it_lasts(string fault, long second, string exit) => Check(
+        Start(StartReason.First, "ready"),
+        new(2_000_000_000, RunEventKind.FaultBegin, fault, ["n2"], null),
+        new(4_000_000_000, RunEventKind.FaultEnd, fault, ["n2"], null),
+        new(second * 1_000_000_000, RunEventKind.NodeExit, ExitReason.Excused, ["n2"], exit)).Verdict;
+
     [Test]
     public void Tampering_without_a_later_start_makes_the_verdict_unknown() =>
         Assert.That(Check(Start(StartReason.First, "ready"), Tampered(StartReason.WipedSidecar)).Verdict, Is.EqualTo(Verdict.Unknown));

@@ -29,6 +29,11 @@ internal sealed class RuleAndTableTests
     public Ruling Without_a_base_only_silence_must_recur(int shown, bool isRacy) =>
         Rule.Decide(new(Severity.Outage, EvidenceThreshold.Step, new(shown, 7), Base: null) { IsRacy = isRacy });
 
+    [TestCase(Severity.Grave, ExpectedResult = Verdict.Unknown)]
+    [TestCase(Severity.Outage, ExpectedResult = Verdict.Valid)]
+    public Verdict A_race_explains_no_grave_sighting(Severity severity) =>
+        Decide(new(severity, EvidenceThreshold.Step, new(1, 7), new Tally(0, 7)) { IsRacy = true });
+
     [Test]
     public void Nothing_excuses_a_grave_finding_or_an_outage_of_the_candidate_alone(
         [Values(Severity.Grave, Severity.Outage)] Severity severity,

@@ -99,6 +99,7 @@ internal sealed class HiddenHarmTests
     }
 
     [TestCase("ERR encrypted value failed integrity check", ExpectedResult = Verdict.Unknown)]
+    [TestCase("ERR decrypt value: unknown key_id", ExpectedResult = Verdict.Unknown)]
     [TestCase("ERR not the leader", ExpectedResult = Verdict.Valid)]
     public async Task<Verdict> A_value_that_once_fails_its_integrity_check_leaves_a_doubt(string error)
     {
@@ -109,6 +110,35 @@ internal sealed class HiddenHarmTests
         };
 
         return (await CompareAsync(new(), candidate)).Verdict;
+    }
+
+    [Test]
+    public async Task A_failed_decryption_counts_although_the_base_gives_no_answer()
+    {
+        var reads = 0;
+        var candidate = new SetStore
+        {
+            Error = name => name == "SISMEMBER" && reads++ == 0 ? "ERR encrypted value failed integrity check" : null,
+        };
+
+        var report = await CompareAsync(new() { CrashesAt = 1 }, candidate);
+
+        Assert.That(report.Doubts, Has.One.Contains("SISMEMBER cannot decrypt"));
+    }
+
+    [TestCase("", ExpectedResult = Verdict.Unknown)]
+    [TestCase("first PEXPIRE ${ns} 100000\n", ExpectedResult = Verdict.Valid)]
+    public async Task<Verdict> A_value_that_is_missing_once_leaves_a_doubt_unless_it_may_have_expired(string row)
+    {
+        var reads = 0;
+        var table = $"protocol redis\nsection sets\nfirst SADD ${{ns}} needle\n{row}last SMEMBERS ${{ns}}";
+        var candidate = new SetStore { Answer = one => Reply(one, isLossy: true) };
+
+        return (await CompareAsync(new() { Answer = one => Reply(one, isLossy: false) }, candidate, table)).Verdict;
+
+        JsonNode? Reply(Request one, bool isLossy) => one.Operation == "PEXPIRE" ? 1L
+            : isLossy && one.Operation == "SMEMBERS" && reads++ == 0 ? new JsonArray()
+            : (JsonNode?)null;
     }
 
     private static Func<string, string?> Refuse(string? error) => name => name == "TUNE" ? error : null;

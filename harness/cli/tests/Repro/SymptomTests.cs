@@ -120,6 +120,22 @@ internal sealed class SymptomTests
         Assert.That((result!.Verdict, result.ShowsBug), Is.EqualTo((Verdict.Invalid, true)));
     }
 
+    [TestCase("GET k => 1", "{'error':'ERR encrypted value failed integrity check'}", true)]
+    [TestCase("GET k => {'error':''}", "{'error':'ERR decrypt value: unknown key_id'}", true)]
+    [TestCase("EXEC", "[1,{'error':'ERR decrypt value: unknown key_id'}]", true)]
+    [TestCase("GET k => {'error':'integrity check'}", "{'error':'ERR encrypted value failed integrity check'}", false)]
+    [TestCase("DECRYPT k", "{'error':'ERR unknown command DECRYPT'}", false)]
+    [TestCase("GET k => 1", "{'error':'NOTLEADER leader not found'}", false)]
+    public void A_failed_decryption_fails_a_round_unless_its_row_names_it(string row, string reply, bool fails)
+    {
+        var file = RequestFile.Parse(row.Replace('\'', '"'), "own.txt");
+
+        var result = Begin(Find("U-01"), file)
+            .Add(Reply(file.Rows[0], JsonNode.Parse(reply.Replace('\'', '"'))), default, null, default, default);
+
+        Assert.That(result is { Verdict: Verdict.Invalid, IsOtherFailure: true }, Is.EqualTo(fails));
+    }
+
     [Test]
     public void Another_failure_fails_a_regression_test_and_outlasts_a_later_pass()
     {

@@ -114,6 +114,26 @@ internal sealed class NamedBuildsTests : IDisposable
         Assert.That(NamedBuilds.ListWarnings().Single(), Does.Contain("hiding names no program"));
     }
 
+    [TestCase("cd /; exec bin/hidden \"$@\"", ExpectedResult = false)]
+    [TestCase("cd /; bin/hidden \"$@\"", ExpectedResult = false)]
+    [TestCase("FOLDER/real\nexec bin/hidden \"$@\"", ExpectedResult = false)]
+    [TestCase("exec FOLDER/hiding \"$@\"", ExpectedResult = false)]
+    [TestCase("exec 2>&1\nexec env A=1 \\\n  FOLDER/real \"$@\"", ExpectedResult = true)]
+    [TestCase("node=FOLDER/real\nexec \"$node\" \"$@\"", ExpectedResult = true)]
+    public bool Only_a_wrapper_that_names_its_program_keeps_its_identity(string text)
+    {
+        Write("real", "echo old");
+        Write("hiding", "exec bin/hidden \"$@\"");
+        var wrapper = Write("wrapper", text.Replace("FOLDER", _folder.Path, StringComparison.Ordinal));
+        return Identify() == Identify();
+
+        string Identify()
+        {
+            using var builds = Open();
+            return NamedBuilds.Pin(wrapper)!.Identity;
+        }
+    }
+
     private NamedBuilds Open() => new(() => _isAborted = true);
 
     private string WriteLarge() => Write("node", $"echo old; exit\n{new string('#', BuildParts.MaxScriptBytes)}");

@@ -56,6 +56,20 @@ internal class ExitWatchTests
     }
 
     [Test]
+    public async Task A_fault_excuses_no_exit_that_precedes_it()
+    {
+        var (cluster, events) = (new MemoryCluster(), new EventList());
+        await cluster.StartAsync(CancellationToken.None);
+        var keeper = new NodeKeeper(cluster, new MemoryControl(cluster), events.Timeline, new FastTime(20));
+
+        cluster.MemoryNodes[0].Die("halting apply");
+        keeper.Excuse(cluster.MemoryNodes[0]);
+        await keeper.BringBackAsync(cluster.MemoryNodes[0], TimeSpan.FromSeconds(1), CancellationToken.None);
+
+        Assert.That(events.Names(RunEventKind.NodeExit), Is.EqualTo([ExitReason.Itself]));
+    }
+
+    [Test]
     public async Task A_dead_node_that_a_fault_has_taken_down_is_not_revived_until_it_dies_again()
     {
         var cluster = new MemoryCluster();
