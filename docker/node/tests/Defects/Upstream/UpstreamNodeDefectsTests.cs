@@ -203,6 +203,25 @@ public sealed class UpstreamNodeDefectsTests
     }
 
     [Test]
+    public async Task A_node_starts_without_a_sidecar_path_although_its_snapshot_has_the_raft_cutover()
+    {
+        await StartAsync("U-15", snapshotCount: 20);
+        await _rollout.BootstrapAsync(1, 2);
+        await _rollout.EnableStorageAsync();
+        await _rollout.EnableRaftAsync();
+        var written = (await _cluster.SetAsync("k", "sealed")).Index;
+        while (_cluster[0].Consensus.Status.LastSnapshotIndex < written)
+            await _cluster.SetAsync("k", "sealed");
+        await _cluster.StopAsync(0);
+        var adjust = _cluster.Adjust;
+        _cluster.Adjust = options => adjust(options) with { SidecarPath = "" };
+
+        await _cluster.StartAsync(0);
+
+        Assert.That(_cluster[0].Cipher, Is.Null);
+    }
+
+    [Test]
     public async Task A_bad_sidecar_is_refused_until_a_snapshot_is_newer_than_the_last_key_change(
         [Values("U-12", "U-40")] string defect, [Values] bool hasSnapshot)
     {

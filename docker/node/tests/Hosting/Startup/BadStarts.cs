@@ -45,7 +45,7 @@ internal static class BadStarts
         new("encryption enabled without a KEK", "no KEK source (--kekFile)", node => node.Without("kekFile")),
         new("sidecar without the flag", "sidecar present on disk but --encryption-enabled is not set", node => node.Without("encryption-enabled")),
         new("all flags dropped", "data directory holds encrypted state", node => node.Without("encryption-enabled", "kekFile", "encryptionSidecarPath")),
-        new("sidecar path dropped", "cutover index differs", node => node.Without("encryptionSidecarPath")),
+        new("sidecar path dropped", "directory holds encrypted state", node => node.Without("encryptionSidecarPath")),
         new("unknown flag", "flag provided but not defined: -no-such-flag", node => node.Flags["no-such-flag"] = "1", ExitCode: 2),
         new("no raftId", "flag --raftId is required", node => node.Without("raftId")),
         new(
