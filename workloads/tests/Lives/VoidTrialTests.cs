@@ -65,7 +65,7 @@ internal sealed class VoidTrialTests
     [TestCase(false, ExpectedResult = Verdict.Valid)]
     public Verdict A_listed_race_on_another_node_hides_no_crash(bool isCrash)
     {
-        const string Race = "rotation DEK material: DEK material must not be reused";
+        const string Race = "sidecar local_epoch <= registry last_seen_local_epoch after raft replay";
         var outcome = new LifeOutcome { HasCrashed = isCrash, Errors = [new NodeError(Race, Race)] }
             .Add(Status, $"{Exits}the other node is gone");
         return JudgeOnce("pair, write", Serving(), outcome, Serving, Shipped);

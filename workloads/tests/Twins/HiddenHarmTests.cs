@@ -126,15 +126,17 @@ internal sealed class HiddenHarmTests
         Assert.That(report.Doubts, Has.One.Contains("SISMEMBER cannot decrypt"));
     }
 
-    [TestCase("", ExpectedResult = Verdict.Unknown)]
-    [TestCase("first PEXPIRE ${ns} 100000\n", ExpectedResult = Verdict.Valid)]
-    public async Task<Verdict> A_value_that_is_missing_once_leaves_a_doubt_unless_it_may_have_expired(string row)
+    [TestCase("", ExpectedResult = true)]
+    [TestCase("first PEXPIRE ${ns} 100000\n", ExpectedResult = false)]
+    public async Task<bool> A_value_that_is_missing_once_leaves_a_doubt_unless_it_may_have_expired(string row)
     {
         var reads = 0;
         var table = $"protocol redis\nsection sets\nfirst SADD ${{ns}} needle\n{row}last SMEMBERS ${{ns}}";
         var candidate = new SetStore { Answer = one => Reply(one, isLossy: true) };
 
-        return (await CompareAsync(new() { Answer = one => Reply(one, isLossy: false) }, candidate, table)).Verdict;
+        var report = await CompareAsync(new() { Answer = one => Reply(one, isLossy: false) }, candidate, table);
+
+        return report.HasUnconfirmed;
 
         JsonNode? Reply(Request one, bool isLossy) => one.Operation == "PEXPIRE" ? 1L
             : isLossy && one.Operation == "SMEMBERS" && reads++ == 0 ? new JsonArray()

@@ -122,9 +122,9 @@ internal sealed class SymptomTests
 
     [TestCase("GET k => 1", "{'error':'ERR encrypted value failed integrity check'}", true)]
     [TestCase("GET k => {'error':''}", "{'error':'ERR decrypt value: unknown key_id'}", true)]
-    [TestCase("EXEC", "[1,{'error':'ERR decrypt value: unknown key_id'}]", true)]
+    [TestCase("EXEC => [1,1]", "[1,{'error':'ERR decrypt value: unknown key_id'}]", true)]
     [TestCase("GET k => {'error':'integrity check'}", "{'error':'ERR encrypted value failed integrity check'}", false)]
-    [TestCase("DECRYPT k", "{'error':'ERR unknown command DECRYPT'}", false)]
+    [TestCase("DECRYPT k => 1", "{'error':'ERR unknown command DECRYPT'}", false)]
     [TestCase("GET k => 1", "{'error':'NOTLEADER leader not found'}", false)]
     public void A_failed_decryption_fails_a_round_unless_its_row_names_it(string row, string reply, bool fails)
     {
