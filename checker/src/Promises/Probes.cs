@@ -185,7 +185,8 @@ internal static class Probes
     ];
 
     /// <summary>Every probe, discovered by reflection so that a new one cannot be missed.</summary>
-    public static ImmutableArray<Probe> All { get; } =
+    /// <remarks>Listed on first use, since it loads every type, which would delay the start of each command.</remarks>
+    public static ImmutableArray<Probe> All => !field.IsDefault ? field : field =
     [
         .. from table in typeof(Probe).Assembly.GetTypes()
            where table.Namespace == typeof(Probe).Namespace

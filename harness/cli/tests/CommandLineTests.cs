@@ -34,6 +34,7 @@ internal sealed class CommandLineTests : IDisposable
     [TestCase("bench", "bench needs a command: use node, checkers, scan, judge, second-check, audit. See 'elastickv-jepsen bench --help'")]
     [TestCase("bench frob", "frob is not a command of bench: use node, checkers, scan, judge, second-check, audit.")]
     [TestCase("bench scan --megabytes many", "--megabytes many is not a whole number. See 'elastickv-jepsen bench scan --help'")]
+    [TestCase("bench audit --baseline /none", "--baseline /none is not a program: pass an elastickv-jepsen file.")]
     [TestCase("rollout --seed -1", "--seed -1 is not a whole number from 0 to 2^64 - 1.")]
     [TestCase("check --model register --timeout soon FILE", "--timeout soon is not a time")]
     [TestCase("check --model register --timeout 9000h FILE", "--timeout is 32400000")]
