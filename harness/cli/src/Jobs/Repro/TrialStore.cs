@@ -80,14 +80,17 @@ internal sealed class TrialStore(string? path, ReproFiles files)
     public IReproducer Wrap(Reproducer build) => new Storing(this, build);
 
     /// <summary>
-    /// A life mostly waits, so if its first round misses the bug, the others run side by side until one shows it.
+    /// A life mostly waits, so if its first round passes, the others run side by side until one shows the bug. A
+    /// round without a verdict has been repeated already, and on a broken build each one waits for its time-outs.
     /// </summary>
     private static async Task<ReproResult> RepeatLifeAsync(
         Reproducer once, KnownIssue issue, int rounds, CancellationToken stop)
     {
         var first = await once.ProvokeAsync(issue, stop);
+        if (first.Verdict != Verdict.Valid)
+            return first;
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        var others = await Task.WhenAll(Enumerable.Range(0, first.ShowsBug ? 0 : rounds - 1).Select(_ => TryAsync()));
+        var others = await Task.WhenAll(Enumerable.Range(0, rounds - 1).Select(_ => TryAsync()));
         return others.OfType<ReproResult>().OrderBy(one => one.ShowsBug)
             .Aggregate(first, (worst, next) => worst.Then(next));
 
