@@ -16,6 +16,11 @@ internal static class VerdictFile
     public static void Write(RunVerdict verdict, Stream stream)
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Indented);
+        Write(json, verdict);
+    }
+
+    public static void Write(Utf8JsonWriter json, RunVerdict verdict)
+    {
         json.WriteStartObject();
         json.WriteNumber("version"u8, CurrentVersion);
         json.WriteString("verdict"u8, VerdictName.Of(verdict.Verdict));

@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
 
@@ -37,6 +38,8 @@ internal static class CommandLine
         using var signals = new Signals();
         using var builds = new NamedBuilds(signals.Abort);
         args = ExpandAliases(args);
+        using var journal = new CommandJournal([.. args]) { Abandon = signals.Abandon };
+        using var trial = ActiveTrial.BeginCommand(journal);
         var parsed = CreateRoot(faults, signals).Parse(args);
         if (parsed.Errors.Count > 0 || ParseErrorText.FindStrayOption(parsed) is not null)
         {
@@ -64,8 +67,10 @@ internal static class CommandLine
             return builds.Loss is { } loss ? throw new BadInputException(loss) : code;
 
             Task<int> Invoke() => ownsProcess && LinuxOnly.CommandOf(parsed) is { } name
-                ? MachineSetup.RunAsync(name, stop => parsed.InvokeAsync(configuration, stop), error, signals.Stop)
-                : parsed.InvokeAsync(configuration, signals.Stop);
+                ? MachineSetup.RunAsync(name, EndAsync, error, signals.Stop)
+                : EndAsync(signals.Stop);
+
+            Task<int> EndAsync(CancellationToken stop) => CommandEnding.RunAsync(parsed, configuration, journal, stop);
         }
         catch (Exception exception) when (builds.Loss is not null || IsBadInput(exception))
         {

@@ -52,6 +52,11 @@ internal interface INode
     /// <summary>The most recent exit of the node's process; null if it never exited.</summary>
     NodeExit? LastExit { get; }
 
+    /// <summary>Has a function called at each start. What it returns is called as that process is reaped.</summary>
+    void OnStart(Func<Action<NodeExit>> started)
+    {
+    }
+
     /// <summary>Starts the process and waits until its ports answer, it exits, or <paramref name="limit"/> has passed.</summary>
     Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken);
 

@@ -44,10 +44,10 @@ internal sealed class LifeLog : IDisposable
     private readonly StreamWriter _file;
     private readonly Lock _writing = new();
 
-    /// <summary>Begins the log, and removes what an earlier comparison has left in the folder.</summary>
+    /// <summary>Begins the log. The files of an earlier command's findings stay.</summary>
     public LifeLog(string folder, TwinReport empty, LifeBugs bugs, ImmutableArray<ApprovalLine> approvals)
     {
-        Clear(_folder = folder);
+        _folder = folder;
         _file = new StreamWriter(new GZipStream(File.Create(Path.Combine(folder, FileName)), CompressionLevel.Fastest));
         ImmutableArray<string> digests = [.. approvals.Select(one => one.Digest)];
         var header = new Header(Version, empty, Pack(bugs.Open), Pack(bugs.Closed), Pack(bugs.Gone), digests);

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Scripts;
@@ -87,6 +88,10 @@ internal static class ExitWatcher
     public static NodeError ReadError(NodeExit exit) =>
         NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "");
 
-    public static Reply Lose(Request sent, NodeError error) =>
-        Reply.CreateLost(sent, $"the node exited: {error.Signature}") with { Exit = error };
+    /// <summary>Makes an exit the reply to a request, with which it is then judged.</summary>
+    public static Reply Lose(Request sent, NodeError error)
+    {
+        ActiveTrial.Current.Judge(error.Signature);
+        return Reply.CreateLost(sent, $"the node exited: {error.Signature}") with { Exit = error };
+    }
 }

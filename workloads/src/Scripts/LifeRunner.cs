@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -149,6 +150,10 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         var outcome = disk is null
             ? _running!.Outcome
             : await new LifeObserver(_running!, disk).ObserveAsync(KeepsEvidence || kind != TrialKind.First);
+
+        // A node that crashed in an earlier step, and has been started since, is in no outcome.
+        if (outcome.HasCrashed || outcome.Errors.Any(error => error.IsCrash))
+            ActiveTrial.Current.Judge(Nodes.Where(node => node.State == NodeState.Stopped));
         outcome.Evidence.ChangedCode = (await TraceAsync(state, origin, stop)).ChangedCode;
         return outcome;
     }

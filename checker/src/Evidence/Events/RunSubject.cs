@@ -15,6 +15,10 @@ internal sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>Whether the user named the node with <c>--node-binary</c> or <c>--image</c>.</summary>
     public bool IsNamed { get; init; }
 
+    /// <summary>Whether it is the build that the candidate is compared with.</summary>
+    [JsonIgnore]
+    public bool IsBase { get; init; }
+
     /// <summary>The SHA-256 of the binary or the id of the image, as <c>sha256:…</c>; null in old runs.</summary>
     public string? Digest { get; init; }
 

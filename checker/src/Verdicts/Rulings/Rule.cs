@@ -26,7 +26,7 @@ internal static class Rule
             { Base: null } when !found.MustRecur || sightings >= found.Threshold.MinSightings => Ruling.Alike,
             _ when IsProvenWorse(found) => Ruling.Worse,
             _ when theirs.Shown > 0 => SeemsWorse(found) ? Ruling.Undecided : Ruling.Alike,
-            { IsListed: true } when IsRare(ours, isListed: true) => Ruling.Alike,
+            { IsListed: true } or { Elsewhere.Shown: > 0 } when IsRare(ours, found.IsListed) => Ruling.Alike,
             { Base.Runs: 0 } => Ruling.Undecided,
             _ when sightings > 1 || ours.Runs <= found.Threshold.QuietTrials => Ruling.Undecided,
             _ => found.MustRecur ? Ruling.Absent : Ruling.Once,

@@ -10,6 +10,9 @@ internal sealed record TriedFinding(Severity Severity, EvidenceThreshold Thresho
     /// </summary>
     public Tally First { get; init; }
 
+    /// <summary>How often the base has shown it in other tests.</summary>
+    public Tally Elsewhere { get; init; }
+
     /// <summary>Whether an open bug of the known issues covers it.</summary>
     public bool IsListed { get; init; }
 

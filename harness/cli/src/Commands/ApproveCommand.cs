@@ -63,22 +63,6 @@ internal sealed class ApproveCommand
         return command;
     }
 
-    /// <summary>Refuses to mix comparisons, such as those of a store, since they test different changes.</summary>
-    private static TwinReport Choose(List<TwinReport> reports, string path)
-    {
-        var differing = reports.Where(report => !report.Differences.IsEmpty)
-            .DistinctBy(report => (string.Join('\n', report.ListApprovals()), report.FindBroken()?.Cause)).ToList();
-        return (differing, reports) switch
-        {
-            ([_, _, ..], _) => throw new BadInputException(
-                $"{path} holds {differing.Count} comparisons with different results: name the folder of one."),
-            ([var only], _) => only,
-            (_, [var first, ..]) => first,
-            _ => throw new BadInputException(
-                $"{path} holds no comparison of two builds: name the result of a run with --against."),
-        };
-    }
-
     private static string[] Split(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns a line about each line that was added or removed.</summary>
@@ -124,14 +108,13 @@ internal sealed class ApproveCommand
         var folders = await StoredComparison.FindAsync(source, scratch, stop);
         using var held = await place.LockAsync(TimeProvider.System, stop);
         var approved = place.Read();
-        var reports = folders.Select(folder => StoredComparison.Read(folder, bugs, approved).Decide());
-        var report = Choose([.. reports.Where(one => one.Baseline != TwinReport.Clear)], source);
+        var (report, harm) = ApprovalSource.Read(source, folders, scratch.Path, bugs, approved);
 
         // What another command has approved meanwhile is newer than this result.
         report = report with { ExpiredExamples = [.. report.ExpiredExamples.Where(earlier.Contains)] };
-        if (report.FindBroken() is { } broken)
+        if (harm is not null)
         {
-            Print(parsed, $"Nothing was written, because this cannot be approved: {broken.Cause}. "
+            Print(parsed, $"Nothing was written, because this cannot be approved: {harm}. "
                 + "Fix it, and compare again.");
             return ExitCode.Invalid;
         }

@@ -77,7 +77,7 @@ internal static class FormatsCommand
         if (!NewCauses.IsCampaign(path))
             return [path];
         var campaign = new CampaignFolder(new RunFolder(Path.GetFullPath(path)).Target, IsResumed: true);
-        return JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
+        return JournalFile.Read<CampaignEntry>(campaign.RunList).Select(entry => entry.Folder).OfType<string>()
             .Select(folder => RunLocator.Locate(campaign, folder))
             .Where(folder => Directory.Exists(new RunFolder(folder).Captures));
     }

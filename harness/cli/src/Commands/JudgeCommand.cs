@@ -43,7 +43,7 @@ internal static class JudgeCommand
             if (HasLives(folder.Root))
             {
                 var stored = StoredComparison.Read(folder.Root, known.ReadForLives(parsed), approvals.Read(parsed));
-                return Print(stored.Decide(), parsed.InvocationConfiguration.Output);
+                return Print(stored.DecideAlone(), parsed.InvocationConfiguration.Output);
             }
 
             if (NewCauses.IsCampaign(folder.Root))
@@ -93,16 +93,17 @@ internal static class JudgeCommand
     private static int ShowCampaign(
         RunFolder folder, ApprovedChanges? approved, ImmutableArray<Fault> faults, TextWriter output)
     {
-        var name = TopLevelJson.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
-        if (name is not ("valid" or "invalid" or "unknown") || !File.Exists(folder.Summary))
-            throw new BadInputException($"{folder.Root} is a campaign without a result: resume it, or {Remedy(folder)}");
-        if (StoredCampaign.Decide(folder.Target, approved, faults) is { } result)
+        if (StoredCampaign.IsWhole(folder.Target))
         {
+            var result = new StoredCampaign(bugs: null, approved, faults).Decide(folder.Target);
             output.WriteLine(PrintableText.Of($"The runs keep their verdicts. To check one again, {Remedy(folder)}"));
             output.Write(CampaignConclusion.Of(result, folder.Root));
             return ExitCode.Of(result.Verdict);
         }
 
+        var name = TopLevelJson.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
+        if (name is not ("valid" or "invalid" or "unknown") || !File.Exists(folder.Summary))
+            throw new BadInputException($"{folder.Root} is a campaign without a result: resume it, or {Remedy(folder)}");
         output.WriteLine(PrintableText.OfLines(File.ReadAllText(folder.Summary)).TrimEnd());
         output.WriteLine(PrintableText.Of($"Nothing was checked again. For that, {Remedy(folder)}"));
         output.WriteLine($"{name.ToUpperInvariant()}: the campaign keeps its stored verdict");
@@ -112,7 +113,7 @@ internal static class JudgeCommand
     private static string Remedy(RunFolder folder)
     {
         var campaign = new CampaignFolder(folder.Target, IsResumed: true);
-        var run = JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
+        var run = JournalFile.Read<CampaignEntry>(campaign.RunList).Select(entry => entry.Folder).OfType<string>()
             .Select(path => RunLocator.Locate(campaign, path))
             .FirstOrDefault(Directory.Exists);
         return $"name the folder of one of its runs{(run is null ? "." : $", such as {run}")}";

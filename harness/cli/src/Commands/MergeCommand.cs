@@ -8,7 +8,8 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -55,20 +56,28 @@ internal static class MergeCommand
             var (promises, sources) =
                 (required.Read(parsed), KnownIssueLists.RemoveNone(parsed.GetValue(lists) ?? []));
             var newer = KnownIssueLists.Combine(sources).FindAll(issue => !issue.IsFixed && !LawfulEntry.Is(issue));
-            var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
-            result = result with
-            {
-                Campaign = IssuePromises.Apply(result.Campaign, newer) with
-                {
-                    LaterLists = [.. sources],
-                    RequiredPromises = [.. result.Campaign.RequiredPromises.Union(promises, StringComparer.Ordinal)],
-                },
-            };
+            var (own, earlier) = (ActiveTrial.Current.Journal, baseline.Read(parsed, faults));
+            own.Add(new JournalRecord.Carried(earlier?.Open ?? OpenRuns.None));
+            var journals = ShardSearch.ReadShards(
+                parsed.GetRequiredValue(paths), own, new([.. promises], [.. sources], [.. newer]), faults);
+            var result = Ledger.Decide(journals) with { Baseline = earlier };
             var folder = CreateFolder(parsed.GetRequiredValue(target));
+            Keep(journals, folder.Root);
             result = result with { Stages = [.. result.Stages.Select(stage => stage.CopyFiles(folder.Root))] };
             return await CampaignReports.WriteAsync(result, folder, parsed.InvocationConfiguration.Output);
         });
         return command;
+    }
+
+    /// <summary>Stores the journals, so that <c>judge</c>, <c>approve</c> and the next night need no shard.</summary>
+    private static void Keep(List<StoredJournal> journals, string folder)
+    {
+        JournalFiles.Clear(folder);
+        Parallel.ForEach(
+            journals.OrderByDescending(one => one.Records.Length).DistinctBy(one => one.Head.Id),
+            journal => JournalFiles.Write(journal with { Folder = folder }));
+        foreach (var answers in journals.SelectMany(one => one.All<JournalRecord.Answered>()))
+            answers.Report.CopyReproductions(folder);
     }
 
     private static CampaignFolder CreateFolder(string path)

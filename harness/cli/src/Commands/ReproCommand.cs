@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -139,6 +140,7 @@ internal sealed class ReproCommand
             throw new BadInputException("--against proves one fix: name one id, and leave out --bisect.");
         if (bisects && issues is not [{ CanBeReproduced: true }])
             throw new BadInputException("--bisect looks for one bug: name one id that has a reproduction.");
+        ActiveTrial.Current.Journal.ExpectsHarm = bisects;
         try
         {
             var verdict = await TryAsync(parsed, known with { Accepts = true }, issues, stop);

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tools.Sensitivity;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -62,6 +63,7 @@ internal static class SensitivityCommand
             command.Add(option);
         command.SetAction(async (parsed, stop) =>
         {
+            ActiveTrial.Current.Journal.ExpectsHarm = true;
             var known = await NodeDefects.ListAsync(NodeBinary.Default, stop);
             var trials = new TrialChoice(parsed.GetRequiredValue(seeds), parsed.GetValue(shard), parsed.GetValue(only)) { DefectsOnly = parsed.GetValue(defectsOnly) }.Of(known);
             var driver = await cluster.FindDriverAsync(parsed, stop);

@@ -12,8 +12,10 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -151,6 +153,9 @@ internal sealed class TwinsCommand
         if (parsed.GetValue(_image) is { } image)
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, parsed.GetValue(_binary), image), stop);
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
+        LifeLog.Clear(folder);
+        JournalFiles.Clear(folder);
+        ActiveTrial.Current.Journal.KeepIn(folder);
         output = TextWriter.Synchronized(output);
         var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text) : Slack + (2 * request.ExpectedDuration);
         var clock = Stopwatch.StartNew();

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Serving;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests;
@@ -79,7 +80,7 @@ internal sealed class StoreMeasurement
             var campaign = real.Result.Campaign with { Runs = [.. real.Result.Campaign.Runs.Select(Reseed)] };
             ShardFile.Write(folder, campaign, new(number, shards), real.Origin.Shared);
             File.Copy(Path.Combine(real.Folder.Root, "twins.json"), Path.Combine(folder.Root, "twins.json"));
-            using var journal = new Journal<CampaignEntry>(folder.Journal);
+            using var journal = new Journal<CampaignEntry>(folder.RunList);
             foreach (var outcome in real.Result.Outcomes)
             {
                 var (run, copy) = (Reseed(outcome.Run), store.Create(outcome.Run.Name, time = time.AddMinutes(1)));

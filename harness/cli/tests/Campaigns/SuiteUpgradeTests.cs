@@ -84,7 +84,7 @@ internal sealed class SuiteUpgradeTests
     {
         var folder = CampaignFolder.Open(store, Fingerprint(""), DateTimeOffset.UnixEpoch);
         ShardFile.Write(folder, Old, Shard.Whole, Fingerprint(""));
-        using var journal = new Journal<CampaignEntry>(folder.Journal);
+        using var journal = new Journal<CampaignEntry>(folder.RunList);
         journal.Append(new(Finished.Id, Seconds: 1, Folder: null, "no port was free"));
         return folder;
     }

@@ -108,7 +108,7 @@ internal sealed class KnownIssueCommandTests : IDisposable
         var run = new RunStore(store).Runs.Single();
         await CommandLineRun.OfAsync("judge", run.Root);
         var campaign = CampaignFolder.Open(store, new Dictionary<string, string>(), DateTimeOffset.UnixEpoch);
-        using (var journal = new Journal<CampaignEntry>(campaign.Journal))
+        using (var journal = new Journal<CampaignEntry>(campaign.RunList))
             journal.Append(new CampaignEntry("run", 1, $"/runner/store/{run.Label}", Error: null));
         var mine = Write("""[{"id": "M-1", "link": "", "signature": "b"} /* mine */]""");
 

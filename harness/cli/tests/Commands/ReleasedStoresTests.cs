@@ -131,7 +131,7 @@ internal sealed class ReleasedStoresTests : IDisposable
         var campaign = CampaignFolder.All(Store).Single();
 
         var whole = SubjectFile.Read(campaign);
-        File.Delete(campaign.Journal);
+        File.Delete(campaign.RunList);
         var alone = SubjectFile.Read(campaign);
         SubjectFile.Write(campaign, whole);
 
@@ -161,7 +161,7 @@ internal sealed class ReleasedStoresTests : IDisposable
         var campaign = CampaignFolder.All(Store).Single();
         File.Delete(Path.Combine(campaign.Root, "under-way.json"));
         await File.WriteAllLinesAsync(
-            campaign.Journal,
+            campaign.RunList,
             [$$"""{"id":"rollout-quiet registers process seed 1","seconds":1,{{fields}} }"""]);
 
         var merged = await CommandLineRun.OfAsync("merge", Store, "--out", Path.Combine(_folder, "merged"));

@@ -172,7 +172,7 @@ internal sealed class SeriesTests : IDisposable
         var stored = new RunStore(_folder.Path).Create(run.Name, DateTimeOffset.UnixEpoch);
         using (var file = File.Create(stored.Verdict))
             VerdictFile.Write(Judged(Verdict.Invalid), file);
-        using (var journal = new Journal<CampaignEntry>(folder.Journal))
+        using (var journal = new Journal<CampaignEntry>(folder.RunList))
             journal.Append(new CampaignEntry(run.Id, 1, stored.Root, Error: null));
         var campaign = new Campaign("test", IsComplete: false, [run]);
         ShardFile.Write(folder, campaign, new Shard(1, 1), ImmutableDictionary<string, string>.Empty);

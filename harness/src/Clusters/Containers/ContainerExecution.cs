@@ -20,10 +20,11 @@ internal sealed class ContainerExecution
     private volatile bool _paused;
     private IReadOnlyList<ProcessClock>? _clocks;
 
-    private ContainerExecution(EngineClient engine, string container, LogCursor log, TimeProvider time)
+    private ContainerExecution(
+        EngineClient engine, string container, LogCursor log, TimeProvider time, Action<NodeExit>? exited)
     {
         (_engine, _container, _log, _time) = (engine, container, log, time);
-        Ended = WatchAsync();
+        Ended = WatchAsync(exited);
     }
 
     public string Container => _container;
@@ -33,10 +34,11 @@ internal sealed class ContainerExecution
     /// <summary>A task that completes when the container has exited and its log has been read.</summary>
     public Task<NodeExit> Ended { get; }
 
-    public static async Task<ContainerExecution> StartAsync(EngineClient engine, string container, LogCursor log, TimeProvider time)
+    public static async Task<ContainerExecution> StartAsync(
+        EngineClient engine, string container, LogCursor log, TimeProvider time, Action<NodeExit>? exited = null)
     {
         await engine.Containers.StartAsync(container, CancellationToken.None);
-        return new ContainerExecution(engine, container, log, time);
+        return new ContainerExecution(engine, container, log, time, exited);
     }
 
     public async Task PauseAsync()
@@ -145,15 +147,17 @@ internal sealed class ContainerExecution
         }
     }
 
-    private async Task<NodeExit> WatchAsync()
+    private async Task<NodeExit> WatchAsync(Action<NodeExit>? exited)
     {
         using var logEnd = new CancellationTokenSource();
         var log = FollowAsync(logEnd.Token);
         var (code, withHost) = await WaitForExitAsync();
         logEnd.CancelAfter(LogLimit);
         await log;
-        return new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost, Output = _log.Output.Lines }
+        var exit = new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost, Output = _log.Output.Lines }
             .StampIfUnrequested();
+        exited?.Invoke(exit);
+        return exit;
     }
 
     /// <summary>

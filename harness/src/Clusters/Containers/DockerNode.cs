@@ -46,6 +46,7 @@ internal sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWri
     private readonly AsyncLock _changeLock = new();
     private volatile ContainerExecution? _life;
     private NodeExit? _earlierExit;
+    private Func<Action<NodeExit>>? _started;
 
     /// <summary>
     /// The current container's id. Changing the command line requires a new container, with the same volumes and
@@ -386,6 +387,8 @@ internal sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWri
 
     public Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken) => Task.FromResult(_log.Tail(lines));
 
+    public void OnStart(Func<Action<NodeExit>> started) => _started = started;
+
     /// <summary>Closes the log. The cluster removes the container.</summary>
     public void Dispose() => _log.Dispose();
 
@@ -405,7 +408,7 @@ internal sealed class DockerNode : INode, IInstrumentedNode, IReadableDisk, IWri
         if (Living is { } living)
             return living;
         await _parts.Toolbox.ReviveAsync(cancellationToken);
-        var life = await ContainerExecution.StartAsync(_engine, _container, _cursor, _time);
+        var life = await ContainerExecution.StartAsync(_engine, _container, _cursor, _time, _started?.Invoke());
         _isWiped = false;
         _earlierExit = LastExit;
         _life = life;

@@ -12,10 +12,11 @@ internal sealed class NodeExecution
     private ProcessClock? _clock;
 
     /// <param name="isLimited">Whether the suite has set a limit on purpose, so that an exit shows no shortage.</param>
-    public NodeExecution(ChildProcess process, ExitOutput output, bool isLimited = false)
+    public NodeExecution(
+        ChildProcess process, ExitOutput output, bool isLimited = false, Action<NodeExit>? exited = null)
     {
         (_process, _output) = (process, output);
-        Ended = WatchAsync(isLimited);
+        Ended = WatchAsync(isLimited, exited);
     }
 
     public int Pid => _process.Pid;
@@ -122,11 +123,13 @@ internal sealed class NodeExecution
         }
     }
 
-    private async Task<NodeExit> WatchAsync(bool isLimited)
+    private async Task<NodeExit> WatchAsync(bool isLimited, Action<NodeExit>? exited)
     {
         var code = await _process.Exited;
         if (!_requested && !isLimited)
             NodeProcesses.ReportExit(new CommandResult(code, string.Join('\n', _output.Lines)));
-        return new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines }.StampIfUnrequested();
+        var exit = new NodeExit(code, _requested, _process.LastLine) { Output = _output.Lines }.StampIfUnrequested();
+        exited?.Invoke(exit);
+        return exit;
     }
 }

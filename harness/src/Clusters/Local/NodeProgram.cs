@@ -50,7 +50,12 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
 
     /// <summary>Starts a node process and appends its output to the log.</summary>
     /// <param name="maxFileSize">See <see cref="StartChange.MaxFileSize"/>.</param>
-    public NodeExecution Start(ImmutableArray<string> arguments, string folder, LogFile log, long? maxFileSize = null)
+    public NodeExecution Start(
+        ImmutableArray<string> arguments,
+        string folder,
+        LogFile log,
+        long? maxFileSize = null,
+        Action<NodeExit>? exited = null)
     {
         var output = new ExitOutput();
         var command = new ProcessCommand(NamedBuilds.Locate(path), arguments, folder, environment);
@@ -67,7 +72,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             log.Append(line.Span);
             output.Add(Encoding.UTF8.GetString(line.Span));
         });
-        return new NodeExecution(process, output, isLimited: maxFileSize is not null);
+        return new NodeExecution(process, output, isLimited: maxFileSize is not null, exited);
     }
 
     /// <summary>Returns a copy with <c>GOCOVERDIR</c> set, unless the user has set it for the nodes.</summary>

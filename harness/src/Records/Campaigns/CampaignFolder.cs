@@ -4,9 +4,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// A campaign's folder, <c>store/campaigns/TIME</c>. It holds the request (<c>order.json</c>), the journal
-/// (<c>runs.jsonl</c>), started runs (<c>under-way.json</c>), merge inputs (<c>shard.json</c>, <c>verdicts/</c>), and
-/// the final verdict, JUnit report and summaries.
+/// A campaign's folder, <c>store/campaigns/TIME</c>. It holds the request (<c>order.json</c>), the journals, and the
+/// reports and other files that are made from those.
 /// </summary>
 /// <param name="IsResumed">Whether the folder already existed.</param>
 internal sealed record CampaignFolder(string Root, bool IsResumed)
@@ -16,7 +15,7 @@ internal sealed record CampaignFolder(string Root, bool IsResumed)
 
     private const string Name = "campaigns";
 
-    public string Journal => Path.Combine(Root, "runs.jsonl");
+    public string RunList => Path.Combine(Root, "runs.jsonl");
 
     public string JUnit => Path.Combine(Root, "junit.xml");
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -11,6 +12,9 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Judgement">Its verdict; null if the suite failed to carry it out.</param>
 internal sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVerdict? Judgement)
 {
+    /// <summary>Reports ask many times. A field would be copied by <c>with</c>, and become stale.</summary>
+    private static readonly ConditionalWeakTable<CampaignOutcome, RunOutcome> Decided = [];
+
     /// <summary>Whether the run passes if all its violations are known issues.</summary>
     public bool AcceptsKnown { get; init; }
 
@@ -34,7 +38,8 @@ internal sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, Run
     internal string Cluster => Run.Plan.Settings.GroupCount > 1 ? "several Raft groups" : "one Raft group";
 
     /// <summary>The effective verdict under the campaign's policy, with its reason.</summary>
-    public RunOutcome Outcome => Policy.Decide(Judgement, Comparison?.Result ?? default);
+    public RunOutcome Outcome =>
+        Decided.GetValue(this, run => run.Policy.Decide(run.Judgement, run.Comparison?.Result ?? default));
 
     public Verdict Verdict => Outcome.Verdict;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -9,18 +10,10 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 internal static class CampaignPolicy
 {
     /// <summary>Lists all reasons why a campaign is not valid. The most severe determines its verdict.</summary>
-    public static IEnumerable<CampaignObjection> Objections(CampaignResult result) =>
-    [
-        .. result.Final.Where(outcome => outcome.Counted == Verdict.Invalid)
-            .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
-        .. from stage in result.StageReports
-           from check in stage.Checks
-           where check.Verdict > Verdict.Valid
-           select new CampaignObjection(check.Verdict!.Value, check.Message),
-        .. PromiseRow.ListUnmet(result).Select(row => new CampaignObjection(
-            row.IsBroken ? Verdict.Invalid : Verdict.Unknown, $"the required promise {row.Promise.Id} is {row.Label}")),
-        .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
-    ];
+    public static List<CampaignObjection> Objections(CampaignResult result) =>
+        ListOwn(result) is var own && own is [] && result.Find<SkippedStages>() is { Names: var names }
+            ? [new(Verdict.Unknown, $"skipped after a failure that no longer counts: {string.Join(", ", names)}")]
+            : own;
 
     /// <summary>
     /// Annotates each run attempt that has violations with the checks that were conclusive in any attempt on the same
@@ -55,6 +48,19 @@ internal static class CampaignPolicy
            select same.Where(attempt => attempt.Verdict == Verdict.Invalid).MaxBy(attempt => attempt.Counted)
                ?? same.FirstOrDefault(attempt => attempt.Outcome is { LastingDoubt: not null } or { Reason: OutcomeReason.ComparisonUndecided })
                ?? same.Last(),
+    ];
+
+    private static List<CampaignObjection> ListOwn(CampaignResult result) =>
+    [
+        .. result.Final.Where(outcome => outcome.Counted == Verdict.Invalid)
+            .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
+        .. from stage in result.StageReports
+           from check in stage.Checks
+           where check.Verdict > Verdict.Valid
+           select new CampaignObjection(check.Verdict!.Value, check.Message),
+        .. PromiseRow.ListUnmet(result).Select(row => new CampaignObjection(
+            row.IsBroken ? Verdict.Invalid : Verdict.Unknown, $"the required promise {row.Promise.Id} is {row.Label}")),
+        .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
     ];
 
     private static List<string> FindMissing(CampaignResult result)

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -18,6 +19,7 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     /// </summary>
     private static readonly ConditionalWeakTable<CampaignResult, List<CampaignGap>> KnownGaps = [];
     private static readonly ConditionalWeakTable<CampaignResult, List<StageReport>> KnownReports = [];
+    private static readonly ConditionalWeakTable<CampaignResult, List<CampaignObjection>> KnownObjections = [];
 
     /// <summary>Every attempt, in the order of time.</summary>
     public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes);
@@ -35,7 +37,7 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
 
     /// <summary>
-    /// The stored results of the campaign's stages. The regression check of fixed bugs is always included, since any
+    /// The results of the campaign's stages. The regression check of fixed bugs is always included, since any
     /// run can reveal a regression.
     /// </summary>
     internal ImmutableArray<IStageResult> Stages { get; init; } = [new FixedBugsResult([])];
@@ -51,6 +53,12 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
 
     /// <summary>The earlier campaign to compare with; null for none.</summary>
     public Baseline? Baseline { get; init; }
+
+    /// <summary>What earlier nights have left open.</summary>
+    internal OpenRuns Carried { get; init; } = OpenRuns.None;
+
+    /// <summary>The arguments that carry out what is missing.</summary>
+    internal ImmutableArray<string> Rerun { get; init; } = [];
 
     /// <summary>
     /// The runs that make the verdict unknown. Scenarios with excluded faults count as <see cref="Gaps"/> instead. So
@@ -84,24 +92,27 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     /// The overall verdict: the worst of the runs' and other checks'. At best unknown if nothing ran, a required run is
     /// missing, or a complete campaign has an unwaived gap.
     /// </summary>
-    public Verdict Verdict => CampaignPolicy.Objections(this).Max(found => (Verdict?)found.Verdict) ?? Verdict.Valid;
+    public Verdict Verdict => Objections.Max(found => (Verdict?)found.Verdict) ?? Verdict.Valid;
+
+    public List<CampaignObjection> Objections => KnownObjections.GetValue(this, CampaignPolicy.Objections);
+
+    /// <summary>Names a failure that no approval can accept, or harm that is not ruled out; null for none.</summary>
+    public string? Harm => Final.Where(run => run.Counted == Verdict.Invalid || IsHarmOpen(run))
+        .Select(OutcomeText.Describe).Concat(StageReports.Select(stage => stage.Harm))
+        .FirstOrDefault(text => text is not null);
 
     /// <summary>Whether a run is missing that the verdict needs.</summary>
     internal bool LacksRuns => Campaign.NeedsEveryRun && !Left.IsEmpty;
 
-    /// <summary>Rebuilds the result with the build comparisons and reports stored in the campaign's folder.</summary>
-    public CampaignResult WithComparisons(CampaignFolder folder)
-    {
-        var (comparisons, stages) = (ComparisonFile.ReadAll(folder.Root), StageResults.Read(folder.Root));
-        return new(Campaign, LastGoodResult.Weigh(stages, [.. Outcomes.Select(Compare)])) { Stages = stages };
-
-        CampaignOutcome Compare(CampaignOutcome outcome)
-        {
-            var isFinal = Final.Any(final => ReferenceEquals(final.Entry, outcome.Entry));
-            var id = isFinal ? outcome.Run.Id : $"{outcome.Run.Id} (first attempt)";
-            return outcome.HasViolations ? outcome with { Comparison = comparisons.GetValueOrDefault(id) } : outcome;
-        }
-    }
+    /// <summary>Names an attempt as <c>comparisons.json</c> does.</summary>
+    public string NameAttempt(CampaignOutcome attempt) =>
+        Final.Any(final => ReferenceEquals(final.Entry, attempt.Entry))
+            ? attempt.Run.Id
+            : $"{attempt.Run.Id} (first attempt)";
 
     internal T? Find<T>() where T : class, IStageResult => Stages.OfType<T>().FirstOrDefault();
+
+    private static bool IsHarmOpen(CampaignOutcome run) => run.Counted == Verdict.Unknown && (run.Sorted is null
+        ? run.Comparison?.Causes.Any(cause => cause.IsOpenHarm) == true
+        : run.Outcome.NewCauses.Any(cause => !ExitTable.MayBeExcused(CauseGravity.Of(cause))));
 }

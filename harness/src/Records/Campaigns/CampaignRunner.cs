@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Scheduling;
@@ -14,7 +15,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="carryOut">Executes and checks one run.</param>
 internal sealed class CampaignRunner(
     Func<CampaignRun, CancellationToken, Task<JudgedRun>> carryOut,
-    Journal<CampaignEntry> journal,
+    CampaignJournal journal,
     ICampaignObserver observer,
     WorkQueue queue)
 {
@@ -84,9 +85,11 @@ internal sealed class CampaignRunner(
         }
     }
 
-    private static Campaign WithoutSpareRuns(Campaign campaign, List<CampaignOutcome> outcomes) => campaign.FillsBudget
-        ? campaign with { Runs = campaign.Runs.RemoveAll(run => !outcomes.Exists(one => one.Run.Id == run.Id)) }
-        : campaign;
+    private static Campaign WithoutSpareRuns(Campaign campaign, List<CampaignOutcome> outcomes) => campaign with
+    {
+        Runs = campaign.Runs.RemoveAll(
+            run => campaign.FillsBudget && !run.IsOpen && !outcomes.Exists(one => one.Run.Id == run.Id)),
+    };
 
     /// <summary>Load may be what left a run undecided. Only a night has no time to wait for all other work.</summary>
     private static WorkKind ChooseLine(Campaign campaign, CampaignRun run, List<CampaignOutcome> outcomes) =>
@@ -107,7 +110,7 @@ internal sealed class CampaignRunner(
     {
         if (outcome.Judgement is not null)
             _times.Learn(outcome.Run.Plan, TimeSpan.FromSeconds(outcome.Entry.Seconds));
-        journal.Append(outcome.Entry);
+        journal.Add(new JournalRecord.RunEnded(outcome.Run, outcome.Entry, outcome.Judgement));
         outcomes.Add(outcome);
         observer.Ended(outcome);
     }
@@ -206,28 +209,10 @@ internal sealed class CampaignRunner(
         }
     }
 
-    /// <summary>Loads the journaled outcomes of an interrupted campaign whose verdict files still exist.</summary>
-    private List<CampaignOutcome> Recorded(Campaign campaign)
-    {
-        var outcomes = new List<CampaignOutcome>();
-        foreach (var entry in journal.All)
-        {
-            if (campaign.Runs.FirstOrDefault(run => run.Id == entry.Id) is not { } run)
-                continue;
-
-            // Only a resumed campaign tries again. A later round of this one must keep the run in its result.
-            if (entry.GivenUp && !journal.Entries.Contains(entry))
-                outcomes.Add(ApplyCampaignPolicy(campaign, new CampaignOutcome(run, entry, Judgement: null)));
-            else if (entry.Folder is { } folder && File.Exists(new RunFolder(folder).Verdict))
-                outcomes.Add(ApplyCampaignPolicy(campaign, new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict))));
-        }
-
-        return outcomes;
-    }
-
-    private static RunVerdict Read(string path)
-    {
-        using var stream = File.OpenRead(path);
-        return VerdictFile.Read(stream, path);
-    }
+    private List<CampaignOutcome> Recorded(Campaign campaign) =>
+    [
+        .. from attempt in journal.ListAttempts()
+           join run in campaign.Runs on attempt.Run.Id equals run.Id
+           select ApplyCampaignPolicy(campaign, new(run, attempt.Entry, attempt.Verdict)),
+    ];
 }

@@ -26,12 +26,9 @@ internal enum CauseStatus
     /// <summary>The cause occurs on both builds.</summary>
     Shared,
 
-    /// <summary>The cause is known or rare, and occurred on the base under another plan.</summary>
+    /// <summary>The cause is rare, and occurred on the base under another plan.</summary>
     SharedElsewhere,
 
-    /// <summary>
-    /// The failure is an accepted known issue. It is too rare to compare, unreachable on the base build, or a one-off
-    /// effect of a race that the base shares.
-    /// </summary>
+    /// <summary>The failure is an accepted known issue, and too rare to compare.</summary>
     Accepted,
 }

@@ -48,6 +48,10 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
     public Verdict Verdict => ExitTable.Decide(
         Ruling, IsGrave ? Severity.Grave : IsWrongAnswer ? Severity.WrongAnswer : Severity.Outage, ComparedWith.Base);
 
+    /// <summary>Whether it is unlisted, worse than a wrong answer, and neither proven nor cleared.</summary>
+    [JsonIgnore]
+    public bool IsOpenHarm => this is { Verdict: Verdict.Unknown, Known: null, IsWrongAnswer: false };
+
     private string Words => Status switch
     {
         CauseStatus.New => "new",
@@ -70,10 +74,12 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
         {
             Ruling.Worse when theirs.Shown == 0 => CauseStatus.New,
             Ruling.Worse => Rule.IsProvenMoreFrequent(found) ? CauseStatus.MoreFrequent : CauseStatus.MoreDamage,
-            Ruling.Alike => theirs.Shown > 0 ? CauseStatus.Shared : CauseStatus.Accepted,
+            Ruling.Alike when theirs.Shown > 0 => CauseStatus.Shared,
+            Ruling.Alike => found.Elsewhere.Shown > 0 ? CauseStatus.SharedElsewhere : CauseStatus.Accepted,
             Ruling.Once => CauseStatus.SeenOnce,
             _ => CauseStatus.Undecided,
         };
+        theirs = status == CauseStatus.SharedElsewhere ? theirs.Add(found.Elsewhere) : theirs;
         return new(signature, status, found.Candidate.Runs == 0 ? found.First : found.Candidate, theirs)
         {
             IsWrongAnswer = found.Severity == Severity.WrongAnswer,

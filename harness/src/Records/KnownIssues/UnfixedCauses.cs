@@ -7,6 +7,8 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>Labels failure causes with listed bugs that do not excuse them.</summary>
 internal static class UnfixedCauses
 {
+    private const string Unconfirmed = ", which is unconfirmed: ";
+
     /// <summary>
     /// Labels failures that are regressions of fixed bugs; they still count as new. Rechecks the run with the fixed
     /// bugs treated as known, because many bugs share a failure signature.
@@ -29,8 +31,10 @@ internal static class UnfixedCauses
         unconfirmed,
         () => trusting,
         (cause, bugs) => string.Join(", ", bugs.Select(bug => bug.Id)) is not "" and var ids
-            ? cause with { What = $"like {ids}, which is unconfirmed: {cause.What}" }
+            ? cause with { What = $"like {ids}{Unconfirmed}{cause.What}" }
             : cause);
+
+    public static bool IsResembling(Cause cause) => cause.What.Contains(Unconfirmed, StringComparison.Ordinal);
 
     private static RunVerdict Label(
         RunVerdict verdict,

@@ -3,7 +3,9 @@ using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Releases;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -99,7 +101,7 @@ internal sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffse
     }
 
     /// <summary>
-    /// Returns the labels of unfinished campaigns' runs, which would have to be repeated on resume if deleted.
+    /// Returns the labels of unfinished campaigns' runs, which a resumed one checks and compares.
     /// </summary>
     private HashSet<string> FindCampaignRuns()
     {
@@ -108,8 +110,9 @@ internal sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffse
         {
             try
             {
-                var entries = new RunUnderWay(campaign).Unrecorded([]).Concat(JournalFile.Read<CampaignEntry>(campaign.Journal));
-                labels.UnionWith(entries.Select(entry => entry.Folder).OfType<string>().Select(folder => new RunFolder(folder).Label));
+                var folders = JournalFiles.ListBegunRuns(campaign.Root).Concat(OldCampaign.ReadUnderWay(campaign)
+                    .Concat(JournalFile.Read<CampaignEntry>(campaign.RunList)).Select(entry => entry.Folder));
+                labels.UnionWith(folders.OfType<string>().Select(folder => new RunFolder(folder).Label));
             }
             catch (JsonException e)
             {

@@ -38,7 +38,7 @@ internal static class CampaignCards
         var outcomes = decided.ToLookup(run => run.Label, run => run.Run.Outcome, StringComparer.Ordinal);
         var runs = isMerge
             ? decided.Select(run => run.Run)
-            : JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => Run(entry, verdicts, outcomes));
+            : JournalFile.Read<CampaignEntry>(campaign.RunList).Select(entry => Run(entry, verdicts, outcomes));
         var name = isMerge ? Text(stored, "campaign") : Text(order, "campaign");
         return new CampaignCard(
             folder.Label, name is "" ? folder.Label : name, Text(order, "shard"), started, isMerge || campaign.IsOver,

@@ -75,6 +75,12 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasUnconfirmed { get; init; }
 
+    /// <summary>
+    /// Whether what was not reproduced is grave or an outage, so that nothing may be approved beside it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOpenHarm { get; init; }
+
     /// <summary>The key of each approval whose example has run, and no longer shows its change.</summary>
     public ImmutableArray<string> ExpiredExamples { get; init; } = [];
 
@@ -178,6 +184,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         ExpiredExamples = ExpiredExamples.AddRange(other.ExpiredExamples),
         ShownExamples = ShownExamples.AddRange(other.ShownExamples),
         HasUnconfirmed = HasUnconfirmed || other.HasUnconfirmed,
+        HasOpenHarm = HasOpenHarm || other.HasOpenHarm,
     };
 
     /// <summary>Says in one clause what was found.</summary>
@@ -218,11 +225,15 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     public TwinDifference? FindBroken() =>
         Differences.Where(one => Fails(one) && one.Approval is null).MinBy(RankHarm);
 
+    /// <summary>Names a failure that no approval can accept, or harm that is not ruled out; null for none.</summary>
+    public string? FindHarm() => (Baseline == Clear ? Differences.FirstOrDefault(Fails) : FindBroken())?.Cause
+        ?? (HasOpenHarm ? string.Join("; ", Doubts) : null);
+
     /// <summary>Returns the command that approves all failures; null if there are none, or one is broken.</summary>
     public string? FormatApproveCommand()
     {
         var failing = Differences.Where(Fails).ToList();
-        if (Baseline == Clear || failing is [] || failing.Exists(one => one.Line is null))
+        if (FindHarm() is not null || failing is [] || failing.Exists(one => one.Line is null))
             return null;
         var folder = Source ?? CopyFolder ?? Folder ?? "FOLDER";
         var relative = Path.GetRelativePath(".", folder);

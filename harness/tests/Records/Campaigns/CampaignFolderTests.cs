@@ -37,9 +37,9 @@ internal sealed class CampaignFolderTests : IDisposable
     public void A_journal_cannot_be_opened_by_two_writers()
     {
         var folder = Open(Gate);
-        using var held = new Journal<CampaignEntry>(folder.Journal);
+        using var held = new Journal<CampaignEntry>(folder.RunList);
 
-        Assert.Throws<StoreException>(() => new Journal<CampaignEntry>(folder.Journal).Dispose());
+        Assert.Throws<StoreException>(() => new Journal<CampaignEntry>(folder.RunList).Dispose());
     }
 
     private CampaignFolder Open(Dictionary<string, string> order) => CampaignFolder.Open(_store.Path, order, DateTimeOffset.UnixEpoch);

@@ -53,7 +53,7 @@ internal sealed class RunUnderWayTests : IDisposable
 
     private IReadOnlyList<CampaignEntry> Recorded()
     {
-        using var journal = new Journal<CampaignEntry>(_campaign.Journal);
+        using var journal = new Journal<CampaignEntry>(_campaign.RunList);
         return journal.Entries;
     }
 }

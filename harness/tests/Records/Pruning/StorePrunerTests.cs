@@ -87,14 +87,14 @@ internal sealed class StorePrunerTests : IDisposable
     public void Runs_of_a_campaign_stay_until_it_is_over()
     {
         var campaign = CampaignFolder.Open(Root, new Dictionary<string, string>(), _now);
-        using (var journal = new Journal<CampaignEntry>(campaign.Journal))
+        using (var journal = new Journal<CampaignEntry>(campaign.RunList))
             journal.Append(new CampaignEntry("a", 1, Add(1).Root, Error: null));
         new RunUnderWay(campaign).Begin("b", Add(2));
 
         Assert.That(Prune(Everything), Is.Empty);
         campaign.Close();
         Assert.That(Prune(Everything), Has.Count.EqualTo(2));
-        Assert.That(File.Exists(campaign.Journal), Is.True);
+        Assert.That(File.Exists(campaign.RunList), Is.True);
     }
 
     [Test]

@@ -80,6 +80,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
                 .. Label(isBlind ? [$"over a quarter was not compared: {uncompared[0]}"] : []),
             ],
             HasUnconfirmed = open is not [],
+            HasOpenHarm = open.Exists(one => !ExitTable.MayBeExcused(one.Trials.Severity)),
             NotCompared = [.. summary.NotCompared, .. Label([.. uncompared, .. ListLeftOut(steps, all)])],
             Notes = [.. summary.Notes, .. Label(ListNotes(all))],
             ExpiredExamples = [.. expired.Select(line => line.Key)],

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -20,12 +21,14 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     /// <summary>How long <c>--fail-fast</c> waits for a proven life to be shrunk and drawn.</summary>
     private static readonly TimeSpan DrawingLimit = TimeSpan.FromSeconds(10);
 
-    public string Name => request.Scope == ComparisonScope.Lives ? LivesResult.Name : "answers";
+    public string Name => IsLives ? LivesResult.Name : "answers";
 
     public TimeSpan Duration => request.ExpectedDuration;
 
     /// <inheritdoc cref="TwinRequest.LeavesRoom"/>
     public bool LeavesRoom => request.LeavesRoom;
+
+    private bool IsLives => request.Scope == ComparisonScope.Lives;
 
     /// <summary>
     /// Returns the settings with which the campaign compares two clusters' responses, whichever shard runs the
@@ -51,14 +54,15 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     {
         // A resumed campaign has the same node, but may have another base or other approvals.
         var report = request.Scope == ComparisonScope.Encryption
-            && TwinReport.Read(context.Folder.Root) is { Baseline: TwinReport.Clear } kept
+            && context.Journal.Decide().Find<AnswersResult>()?.Twins is { Baseline: TwinReport.Clear } kept
             && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
                 ? kept
                 : await CompareAsync(context);
+        context.Journal.Add(new JournalRecord.Answered(IsLives, report));
         if (context.HasFailedFast && report is { Verdict: Verdict.Unknown, HasUnconfirmed: false })
         {
             // A run beside it has failed, so the missing result needs no attention.
-            AnswersResult.Delete(LocateFolder(context));
+            File.Delete(Path.Combine(LocateFolder(context), TwinReport.FileName));
             context.IsSkipped = true;
             return;
         }
@@ -75,7 +79,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         (usual.Scope == ComparisonScope.Lives ? order.Kind.Lives : order.Kind.Answers)(order, usual);
 
     private string LocateFolder(StageContext context) =>
-        Name == LivesResult.Name ? Path.Combine(context.Folder.Root, Name) : context.Folder.Root;
+        IsLives ? Path.Combine(context.Folder.Root, Name) : context.Folder.Root;
 
     private async Task<TwinReport> CompareAsync(StageContext context)
     {
@@ -83,6 +87,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         using var drawing = new CancellationTokenSource();
         drawing.Token.Register(() => context.HasFailed = true);
         TwinSession? session = null;
+        context.Journal.Add(new JournalRecord.Answered(IsLives, request.ReportInterruption() with { Folder = folder }));
         try
         {
             context.Stop.ThrowIfCancellationRequested();
@@ -105,11 +110,13 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             if (!context.Stop.IsCancellationRequested)
                 unfinished = unfinished with { Doubts = [ErrorLine.Of(failure.Message)] };
             unfinished.Write(folder);
-            return unfinished;
+            return unfinished with { Folder = folder };
         }
 
         void Record(TwinDifference failure, TwinReport report)
         {
+            var own = report with { Differences = report.Differences.RemoveAll(one => one.Cause != failure.Cause) };
+            context.Journal.Add(new JournalRecord.Answered(IsLives, own) { IsAddition = true });
             if (EndsSearch(report, order))
                 drawing.CancelAfter(failure.IsProvisional ? DrawingLimit : TimeSpan.Zero);
         }

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Probing;
@@ -26,9 +27,22 @@ internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
     public RolloutRequest Repeat(RolloutRequest request) => request with
     {
         Plan = request.Plan with { Settings = request.Plan.Settings with { Defect = null } },
-        Subject = request.Subject with { Node = Node.Node, IsNamed = true, Commit = Node.Commit },
+        Subject = request.Subject with { Node = Node.Node, IsNamed = true, Commit = Node.Commit, IsBase = true },
         IsBase = true,
     };
+
+    /// <summary>Returns its digest, or else its name. Whatever starts it reports why it has none.</summary>
+    public async Task<string> IdentifyAsync(CancellationToken stop)
+    {
+        try
+        {
+            return await Subjects.IdentifyAsync(Node, engine: null, stop) ?? Node.Node;
+        }
+        catch (Exception failure) when (failure is EngineException or ClusterException or IOException)
+        {
+            return Node.Node;
+        }
+    }
 
     /// <summary>Returns the name of an external program that both builds would share, or null.</summary>
     public string? FindSharedProgram(RolloutRequest request)

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -30,7 +31,15 @@ internal static class CampaignReports
         await File.WriteAllTextAsync(
             Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result, folder.Root));
         SubjectFile.Write(folder, result.Campaign.Tested);
-        OpenRuns.Of(result).Write(folder.Root);
+        CampaignViews.WriteOpen(folder, OpenRuns.Of(result));
+
+        // A resumed comparison has replaced the file, and knows nothing of earlier failures.
+        if (result.Sources.IsEmpty)
+        {
+            foreach (var stage in new[] { result.Find<AnswersResult>(), result.Find<LivesResult>()?.Stored })
+                stage?.Twins.Write(stage.Twins.Folder!);
+        }
+
         await using (var verdict = File.Create(folder.Verdict))
             CampaignVerdictFile.Write(result, verdict);
         await using (var junit = File.Create(folder.JUnit))

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -9,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -17,9 +16,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>Runs or resumes a campaign and writes its reports.</summary>
 /// <remarks>
-/// <see cref="CampaignIdentity"/> selects the folder to resume. <c>CampaignRunner</c> executes the runs missing from
-/// its journal, and <see cref="DirectedRuns"/> adds runs for an instrumented node. Comparisons and coverage follow,
-/// then <see cref="CampaignReports"/>.
+/// <see cref="CampaignIdentity"/> selects the folder to resume. <see cref="StageRunner"/> runs the stages, which add to
+/// the journal. <see cref="Ledger"/> decides from that, and <see cref="CampaignReports"/> shows the result.
 /// </remarks>
 internal static class CampaignSession
 {
@@ -45,30 +43,22 @@ internal static class CampaignSession
         if (order.ChooseFor is { } choose && CampaignJobs.Planned(folder, order.Jobs) is var jobs && jobs != order.Jobs)
             order = choose(jobs) with { Points = order.Points };
         CampaignJobs.ReserveThreads(order.Jobs);
-        while (new RunUnderWay(folder).Settle() is { } judged)
-        {
-            ShardFile.KeepVerdict(folder, judged);
-            await ArchiveUpload.SendAsync(order.Archive, judged, faults, output, signals.Stop);
-        }
-
-        using var journal = new Journal<CampaignEntry>(folder.Journal);
+        using var journal = new CampaignJournal(folder, ActiveTrial.Current.Journal, faults);
         var times = await StageTimes.FindAsync(order, stages, signals.Stop);
-        var expected = times.Expect(journal.Entries);
+        var expected = times.Expect(journal.Resumed);
         output.WriteLine(CampaignPreview.Summarize(order, expected, times.IsStored));
         output.WriteLine(folder.IsResumed
-            ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far"
+            ? $"resuming {folder.Root}: {journal.Resumed.Count} finished so far"
             : $"folder {folder.Root}");
         if ((folder.IsResumed ? adoption : refusal) is { } note)
             output.WriteLine(note);
         var campaign = await BeginAsync(order, folder, output, signals.Stop);
-        var shared = upgrade.ChooseShared(folder, CampaignIdentity.SharedByShards(order, identity));
-        ShardFile.Write(folder, campaign, order.Shard, shared);
+        var origin = new ShardOrigin(
+            order.Shard, upgrade.ChooseShared(folder, CampaignIdentity.SharedByShards(order, identity)));
+        var plan = new JournalRecord.Planned(campaign, origin, Path.GetFileName(folder.Root));
+        plan = await PlanAsync(order, stages, journal, plan, signals.Stop);
         signals.OnSignal = again => output.WriteLine(again ? "Aborting." : Stopping);
-
-        StageResults.DeleteStale(folder.Root, comparesAnswers: stages.Exists(stage => stage is AnswersStage));
-        BaseSight.Write(folder.Root, (order.Against ?? order.LastGood) is null ? null : BaseSight.Unasked);
-        if (order.Against is null)
-            ComparisonFile.WriteAll(folder.Root, []);
+        await KilledRuns.CheckAsync(order, journal, faults, output, signals.Stop);
 
         output = TextWriter.Synchronized(output);
         var deadline = SortingTime.FindDeadline(order, clock.Elapsed);
@@ -78,20 +68,23 @@ internal static class CampaignSession
             Journal = journal,
             Runs = new(campaign, []),
         };
-        var isFinished = await runner.RunAsync(stages, expected);
+        var end = await runner.RunAsync(stages, expected);
+        await ActiveTrial.Current.Journal.NameListedAsync(journal.Earlier, queue.End);
         var confirmations = await Task.WhenAll(order.Subjects.Select(subject =>
             subject.Known.Trials?.ReadAsync(signals.Abandon) ?? Task.FromResult(subject.Known.Confirmations)));
         runner.Runs = runner.Runs with { Campaign = runner.Runs.Campaign.WithConfirmations(confirmations) };
-        ShardFile.Write(folder, runner.Runs.Campaign, order.Shard, shared);
+        journal.Add(plan with { Campaign = runner.Runs.Campaign });
         var coverage = await CampaignCoverage.WriteAsync(order.Store, campaign, folder, output, signals.Stop);
         if (order.Points is { } targets)
-            coverage = coverage.Add(new DirectedRuns(order, targets, folder).WriteReports(runner.Runs).Describe());
-        var result = runner.Runs.WithComparisons(folder) with { CodeCoverage = coverage, Baseline = order.Baseline };
+            coverage = coverage.Add(new DirectedRuns(order, targets, folder).Record(runner.Runs, journal).Describe());
 
         // The folder stays open for resuming after an interruption or while required runs remain.
-        var lacksRuns = result.LacksRuns
-            || (campaign.NeedsEveryRun && (!isFinished || result.Final.Any(run => run.Entry.GivenUp)));
-        if (!signals.Stop.IsCancellationRequested && (!lacksRuns || (runner.HasFailed && order.FailsFast)))
+        var lacksRuns = runner.Runs.LacksRuns
+            || (campaign.NeedsEveryRun && (!end.Overdue.IsEmpty || runner.Runs.Final.Any(run => run.Entry.GivenUp)));
+        var isOver = !signals.Stop.IsCancellationRequested && (!lacksRuns || (runner.HasFailed && order.FailsFast));
+        journal.Add(end with { IsOver = isOver });
+        var result = journal.Decide() with { CodeCoverage = coverage, Baseline = order.Baseline };
+        if (isOver)
         {
             folder.Close();
             using var late = CancellationTokenSource.CreateLinkedTokenSource(signals.Stop);
@@ -114,9 +107,35 @@ internal static class CampaignSession
         if (campaign.FillsBudget)
             campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, stop) };
         campaign = campaign with { Tested = await DescribeAsync(order, folder, stop) };
-        SubjectFile.Write(folder, campaign.Tested);
         output.WriteLine(Subjects.Announce(campaign.Tested));
         return campaign;
+    }
+
+    /// <summary>
+    /// Records what the campaign needs. A night needs only the runs that earlier ones have left open.
+    /// </summary>
+    private static async Task<JournalRecord.Planned> PlanAsync(
+        CampaignOrder order,
+        List<ICampaignStage> stages,
+        CampaignJournal journal,
+        JournalRecord.Planned plan,
+        CancellationToken stop)
+    {
+        List<BaseBuild> bases = [.. new[] { order.Against, order.LastGood }.OfType<BaseBuild>()];
+        var names = await Task.WhenAll(bases.Select(one => one.IdentifyAsync(stop)));
+        plan = plan with
+        {
+            Stages = [.. stages.Select(stage => stage.Name)],
+            Previous = journal.Earlier.LastOrDefault()?.Head.Id,
+            Base = bases is [] ? null : string.Join(' ', names),
+        };
+        var needed = plan.Campaign.Runs.RemoveAll(run => plan.Campaign.FillsBudget && !run.IsOpen);
+        journal.Add(plan with { Campaign = plan.Campaign with { Runs = needed } });
+        if (bases is not [])
+            journal.Add(new JournalRecord.Surveyed(BaseSight.Unasked));
+        if (order.Baseline is { Open: var open })
+            journal.Add(new JournalRecord.Carried(open));
+        return plan;
     }
 
     private static async Task<Provenance> DescribeAsync(

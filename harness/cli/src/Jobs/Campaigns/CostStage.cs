@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Scheduling;
 
@@ -62,6 +63,7 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
             var clock = Stopwatch.StartNew();
             context.Progress.Add(Duration).Measure = () => new(Math.Min(0.9, clock.Elapsed / Duration), "");
             var report = await comparison.RunAsync(folder.Root, stop);
+            context.Journal.Add(new JournalRecord.Measured(report));
             var archive = order.Archive as SqlArchive ?? new SqliteArchive(new RunStore(order.Store).Archive);
             if (request.Base is null)
                 await CostTable.AddAsync(archive, report, CancellationToken.None);
@@ -74,7 +76,9 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
             failure is ClusterException or EngineException or IOException or OperationCanceledException)
         {
             var reason = stop.IsCancellationRequested ? context.Queue.Interruption : ErrorLine.Of(failure.Message);
-            (request.BeginReport() with { Failure = reason, Suspect = comparison.IsSuspect }).Write(folder.Root);
+            var failed = request.BeginReport() with { Failure = reason, Suspect = comparison.IsSuspect };
+            context.Journal.Add(new JournalRecord.Measured(failed));
+            failed.Write(folder.Root);
         }
     }
 }

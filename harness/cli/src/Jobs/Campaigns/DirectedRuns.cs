@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -42,10 +43,10 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
     }
 
     /// <summary>
-    /// Writes <c>points.json</c> and the profile for <c>go tool cover</c>, from the decided runs and the candidate's
-    /// scripted clusters.
+    /// Records what the decided runs and the candidate's scripted clusters have executed, and writes the profile for
+    /// <c>go tool cover</c>.
     /// </summary>
-    public PointProfile WriteReports(CampaignResult result)
+    public PointProfile Record(CampaignResult result, CampaignJournal journal)
     {
         var executed = ExecutedPoints.Read(targets.Table, folder.Root);
         foreach (var (_, points) in ReadExecuted(result.Outcomes))
@@ -53,14 +54,14 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
         var crashes = CreateSweep(result).ListResults().ToImmutableArray();
         var tried = crashes.Where(crash => crash.Run is not null && order.Campaign.FillsBudget)
             .Select(crash => KeyValuePair.Create(crash.Point.Name, DateTimeOffset.UtcNow));
-        new PointReport
+        journal.Add(new JournalRecord.Swept(new PointReport
         {
             Change = targets.Change is { } change ? DescribeChange(change, executed, result) : null,
             Crashes = crashes,
             NeedsKills = targets.IsSweep,
             LacksRuns = order.RunShard is null,
             Swept = targets.Swept.SetItems(tried),
-        }.Write(folder.Root);
+        }));
         var profile = PointProfile.Of(targets.Table, executed);
         profile.Write(folder.Root);
         return profile;

@@ -9,6 +9,8 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Scheduling;
@@ -52,7 +54,7 @@ internal sealed class FixedBugsStage : ICampaignStage
     public async Task RunAsync(StageContext context)
     {
         // A bug that came back before the campaign was interrupted gets no second chance.
-        var results = FixedBugs.Read(context.Folder.Root)
+        var results = context.Journal.Decide().Find<FixedBugsResult>()!.Sent
             .Where(bug => bug.Verdict == Verdict.Invalid && _bugs.Exists(issue => issue.Id == bug.Id))
             .ToDictionary(bug => bug.Id, StringComparer.Ordinal);
         context.HasFailed |= results.Count > 0;
@@ -66,15 +68,16 @@ internal sealed class FixedBugsStage : ICampaignStage
         var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
         context.Progress.Add(Duration).Measure = () => WorkShare.Of(results.Count, _bugs.Count, "fixed bugs");
         await Task.WhenAll(Enumerable.Range(0, sent.Count).Select(TestAsync));
-        FixedBugs.Write(
-            context.Folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
+        foreach (var bug in _bugs.Where(issue => !results.ContainsKey(issue.Id)))
+            context.Journal.Add(new JournalRecord.BugTested(DescribeUnsent(bug)));
 
         async Task TestAsync(int at)
         {
             var (issue, file) = sent[at];
             var bug = Describe(issue, await SendAsync(issue, file, FindShare, context));
-            if (bug.Verdict == Verdict.Unknown && context.HasFailedFast)
+            if (bug is { Verdict: Verdict.Unknown, IsOtherFailure: false } && context.HasFailedFast)
                 bug = new FixedBug(issue.Id, "the campaign had already failed");
+            context.Journal.Add(new JournalRecord.BugTested(bug));
             lock (_reporting)
             {
                 results[bug.Id] = bug;
@@ -105,6 +108,7 @@ internal sealed class FixedBugsStage : ICampaignStage
                 stop);
             if (issue.IsFixed && findLimit() <= TimeSpan.Zero)
                 return new(Verdict.Unknown, "the time for fixed bugs ran out; repro --fixed has no such limit");
+            using var test = ActiveTrial.BeginTest($"the test of {issue.Id}");
             await using var cluster = new RequestCluster(node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
             var trial = new RequestTrial(file, cluster)
             {
@@ -113,7 +117,10 @@ internal sealed class FixedBugsStage : ICampaignStage
                 TimeLimit = findLimit(),
                 Open = context.Order.KnownIssues.Issues,
             };
-            return await ShortageWatch.GuardAsync(trial.RunAsync, stop);
+            var result = await ShortageWatch.GuardAsync(trial.RunAsync, stop);
+            if (!result.IsUntested(issue))
+                test.Finish();
+            return result;
         }
         catch (Exception failure) when (stop.IsCancellationRequested
             || failure is ClusterException or NodeFlagsException or PlanException or BadInputException

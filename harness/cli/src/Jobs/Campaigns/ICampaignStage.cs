@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>One step of a campaign. It stores its result in the campaign's folder.</summary>
+/// <summary>One step of a campaign. It adds what it finds to the campaign's journal, as soon as it does.</summary>
 internal interface ICampaignStage
 {
     string Name { get; }

@@ -1,10 +1,13 @@
+using System.Collections.Concurrent;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -20,6 +23,8 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
     public string Name => "returned bugs";
 
     public bool IsSkippedAfterFailure => true;
+
+    private string Earlier => order.Against is null ? "the last good build" : "the base";
 
     /// <summary>Creates the stage, or returns null without an earlier build or an open bug.</summary>
     public static ReturnedBugsStage? Plan(CampaignOrder order) =>
@@ -73,14 +78,26 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
         var theirs = new BugTrials(old.Repeat(subject.CreateTrialRequest(order.Store)), context.Output);
         var shown = await ours.ReadAsync(context.Stop);
 
-        // Every shard has confirmed the bugs that are avoided.
-        var open = ours.Bugs.Where(shown.Confirms).Where(bug => order.Shard.Number == 1 || !BugTrials.Avoids(bug));
+        // Every shard has confirmed the bugs that are avoided. Those that have excused a finding come first.
+        var excusing = context.Runs.Outcomes.SelectMany(run => run.Outcome.KnownCauses)
+            .Select(cause => CauseIdentity.Of(cause).Issue).ToHashSet(StringComparer.Ordinal);
+        var open = ours.Bugs.Where(shown.Confirms)
+            .Where(bug => order.Shard.Number == 1 || !BugTrials.Avoids(bug) || excusing.Contains(bug.Id))
+            .OrderByDescending(bug => excusing.Contains(bug.Id)).ToList();
+        var decided = new ConcurrentDictionary<string, bool>(StringComparer.Ordinal);
 
-        // A night leaves only a few minutes. What they do not decide stays as listed.
+        // A night leaves only a few minutes.
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
         if (order.Campaign.FillsBudget && queue.HasDeadline)
             end.CancelAfter(context.TimeLeft * 0.9);
         await ours.ForEachAsync(open, TestAsync, end.Token);
+        foreach (var issue in open.Where(bug => !decided.ContainsKey(bug.Id) && !context.HasFailedFast))
+        {
+            // Only the earlier build can show that a bug which has excused a finding is no regression.
+            var bug = new FixedBug(issue.Id, $"{Earlier} has not shown whether it is back");
+            context.Journal.Add(new JournalRecord.BugTested(
+                excusing.Contains(issue.Id) ? bug with { Verdict = Verdict.Unknown, Replay = Replay(issue) } : bug));
+        }
 
         async ValueTask TestAsync(KnownIssue issue, CancellationToken stop)
         {
@@ -91,25 +108,24 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
                 proof = result.ShowsBug ? result : proof;
                 return result;
             });
-            if (found is null)
-                context.Output.WriteLine(ErrorLine.Of($"Not tested: whether {issue.Id} is back"));
-            else if (Decide(found) != Verdict.Valid)
+            if (found is not null && decided.TryAdd(issue.Id, value: true) && Decide(found) != Verdict.Valid)
                 Report(issue, found, proof, context);
         }
     }
 
+    private string Replay(KnownIssue issue) =>
+        ShellWords.Join([Executable.Name, "repro", issue.Id, .. order.Subjects[0].GetReplayArguments(upgrades: false)]);
+
     private void Report(KnownIssue issue, TriedFinding found, ReproResult? proof, StageContext context)
     {
-        var name = order.Against is null ? "the last good build" : "the base";
-        var bug = new FixedBug(issue.Id, $"it showed in {found.Candidate} tries, and on {name} in {found.Base}")
+        var bug = new FixedBug(issue.Id, $"it showed in {found.Candidate} tries, and on {Earlier} in {found.Base}")
         {
             Verdict = Decide(found),
             Source = issue.Source,
             Details = [.. proof?.Details ?? []],
-            Replay = ShellWords.Join(
-                [Executable.Name, "repro", issue.Id, .. order.Subjects[0].GetReplayArguments(upgrades: false)]),
+            Replay = Replay(issue),
         };
-        FixedBugs.Write(context.Folder.Root, [bug]);
+        context.Journal.Add(new JournalRecord.BugTested(bug));
         context.Output.WriteLine($"  {PrintableText.Of(bug.ListLines().First())}");
         context.HasFailed |= bug.Verdict == Verdict.Invalid;
     }

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 internal sealed class RunBudget(
     CampaignOrder order, IEnumerable<CampaignEntry> finished, TimeSpan whole, TimeProvider time)
 {
-    private const double MaxGraceSeconds = 120, GraceShare = 0.1;
+    private const double MaxGraceSeconds = 120, GraceShare = 0.1, CheckSeconds = 20;
 
     private readonly long _began = time.GetTimestamp();
 
@@ -20,8 +20,11 @@ internal sealed class RunBudget(
     public TimeSpan Grace => TimeSpan.FromSeconds(
         IsLimited && order.AddsRuns ? Math.Min(MaxGraceSeconds, GraceShare * whole.TotalSeconds) : 0);
 
-    /// <summary>The time until unfinished runs are abandoned; infinite without a budget.</summary>
+    /// <summary>The time that the runs have left; infinite without a budget.</summary>
     public TimeSpan UntilEnd => Until(whole);
+
+    /// <summary>The time until unfinished runs are cut short, which leaves some for checking them.</summary>
+    public TimeSpan UntilCut => Until(whole - TimeSpan.FromSeconds(Math.Min(CheckSeconds, Grace.TotalSeconds / 2)));
 
     private bool IsLimited => whole != Timeout.InfiniteTimeSpan;
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -26,17 +26,18 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
     {
         var (folder, campaign, time) = (context.Folder, context.Runs.Campaign, context.Queue.Time);
         var whole = order.AddsRuns || !context.Queue.HasDeadline ? context.TimeLeft : context.Queue.TimeLeft;
-        var budget = new RunBudget(order, context.Journal.Entries, whole, time);
+        var budget = new RunBudget(order, context.Journal.Resumed, whole, time);
         var part = context.Progress.Add(Duration);
-        using var late = new CancellationTokenSource(order.AddsRuns ? budget.UntilEnd : Timeout.InfiniteTimeSpan, time);
+        using var late = new CancellationTokenSource(order.AddsRuns ? budget.UntilCut : Timeout.InfiniteTimeSpan, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop, late.Token);
-        var (underWay, launcher) = (new RunUnderWay(folder), new RunLauncher(faults));
+        var launcher = new RunLauncher(faults);
         var directed = order.Points is null ? null : new DirectedRuns(order, order.Points, folder);
         context.Runs = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, share: 1));
 
         Task<CampaignResult> RunAllAsync(Campaign planned, double share)
         {
-            var progress = new CampaignProgress(planned, context.Journal.All, context.Output)
+            var made = context.Journal.ListAttempts().Select(attempt => attempt.Entry).ToList();
+            var progress = new CampaignProgress(planned, made, context.Output)
             {
                 IsBrief = order.Kind.IsAboutChange,
                 Failed = Fail,
@@ -63,22 +64,19 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken stop)
         {
             var request = order.CreateRequest(run) with { Elections = order.FindSubject(run).Elections };
-            var done = await LaunchAsync(run, request, stop);
-            ShardFile.KeepVerdict(folder, done.Folder);
-            return done;
-        }
-
-        async Task<JudgedRun> LaunchAsync(CampaignRun run, RolloutRequest request, CancellationToken stop)
-        {
-            RunFolder? made = null;
+            RunFolder? begun = null;
             try
             {
                 return await launcher.RunAsync(
-                    request, RunPurpose.Campaign, stop, at => underWay.Begin(run.Id, made = at));
+                    request,
+                    RunPurpose.Campaign,
+                    stop,
+                    at => context.Journal.Add(new JournalRecord.RunBegan(run, (begun = at).Root)));
             }
-            catch (OperationCanceledException) when (late.IsCancellationRequested && made is not null)
+            catch (OperationCanceledException) when (late.IsCancellationRequested && File.Exists(begun?.Verdict))
             {
-                RunStore.Discard(made);
+                // It was checked, and has shown nothing.
+                RunStore.Discard(begun!);
                 throw;
             }
         }

@@ -1,7 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -20,7 +20,7 @@ internal sealed class StageContext(StageRunner campaign, TimeSpan reserved)
 
     public WorkQueue Queue => campaign.Queue;
 
-    public Journal<CampaignEntry> Journal => campaign.Journal;
+    public CampaignJournal Journal => campaign.Journal;
 
     public CampaignResult Runs { get => campaign.Runs; set => campaign.Runs = value; }
 

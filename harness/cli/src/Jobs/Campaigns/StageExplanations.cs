@@ -5,12 +5,15 @@ using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -54,8 +57,17 @@ internal static class StageExplanations
     private static Stored Read(CampaignFolder folder)
     {
         if (!File.Exists(folder.Verdict))
+        {
+            var result = File.Exists(folder.Order)
+                && ShardSearch.Read(folder.Root, FaultCatalogue.All) is [_, ..] journals
+                ? Ledger.Decide(journals)
+                : null;
             return new(
-                FixedBugs.Read(folder.Root), TwinReport.Read(folder.Root), LivesResult.Read(folder.Root)?.Stored.Twins);
+                result?.Find<FixedBugsResult>()?.Sent,
+                result?.Find<AnswersResult>()?.Twins ?? TwinReport.Read(folder.Root),
+                result?.Find<LivesResult>()?.Stored.Twins);
+        }
+
         try
         {
             using var file = File.OpenRead(folder.Verdict);

@@ -1,7 +1,6 @@
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -23,7 +22,7 @@ internal sealed class StageRunner(
 
     public Signals Signals => signals;
 
-    public required Journal<CampaignEntry> Journal { get; init; }
+    public required CampaignJournal Journal { get; init; }
 
     public required CampaignResult Runs { get; set; }
 
@@ -38,12 +37,10 @@ internal sealed class StageRunner(
             _end.Cancel();
     }
 
-    /// <summary>Runs the stages, and records those that were skipped after a failure or are unfinished.</summary>
-    /// <returns>Whether all that a verdict needs was finished.</returns>
-    public async Task<bool> RunAsync(IReadOnlyList<ICampaignStage> stages, IReadOnlyList<StageTime> expected)
+    /// <summary>Runs the stages, and returns which were skipped after a failure or are unfinished.</summary>
+    public async Task<JournalRecord.Ended> RunAsync(
+        IReadOnlyList<ICampaignStage> stages, IReadOnlyList<StageTime> expected)
     {
-        // This stays if the suite is killed, so that a merge cannot pass without the stages.
-        new OverdueStages(["the campaign has not ended"]).Write(folder.Root);
         using var work = new WorkGroup(_end.Token);
         var (progress, started) = (new WorkProgress(), new List<Task>());
         var (skipped, left) = (new string?[stages.Count], new string?[stages.Count]);
@@ -58,10 +55,10 @@ internal sealed class StageRunner(
             await work.TryWaitAsync();
         var unfinished = string.Join(", ", left.OfType<string>());
         var advice = signals.Stop.IsCancellationRequested ? "" : "; give a larger --budget";
-        new SkippedStages([.. skipped.OfType<string>()]).Write(folder.Root);
-        new OverdueStages(unfinished is "" ? [] : [$"{queue.Interruption}, and left unfinished: {unfinished}{advice}"])
-            .Write(folder.Root);
-        return unfinished is "";
+        return new(
+            IsOver: true,
+            unfinished is "" ? [] : [$"{queue.Interruption}, and left unfinished: {unfinished}{advice}"],
+            [.. skipped.OfType<string>()]);
 
         async Task RunStageAsync(int at, Task awaited, WorkProgress.Part part)
         {

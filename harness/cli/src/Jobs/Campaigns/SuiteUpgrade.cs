@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -27,7 +28,7 @@ internal sealed class SuiteUpgrade(Campaign campaign, ImmutableArray<Fault> faul
             || !changed.Remove(CampaignIdentity.Suite)
             || !changed.TrueForAll(key => key is CampaignIdentity.Runs or CampaignIdentity.KnownIssues))
             return null;
-        if (changed.Count > 0 && !(TryRead(folder) is { } earlier && StillCounts(earlier.Result)))
+        if (changed.Count > 0 && !(TryRead(folder) is { } earlier && StillCounts(Ledger.Decide(earlier))))
             return null;
         AtomicFile.Write(folder.Order, stream => JsonSerializer.Serialize(stream, identity));
         return "another version of the suite checked the finished runs; remove that folder to repeat them";
@@ -40,9 +41,10 @@ internal sealed class SuiteUpgrade(Campaign campaign, ImmutableArray<Fault> faul
     public IReadOnlyDictionary<string, string> ChooseShared(
         CampaignFolder folder, IReadOnlyDictionary<string, string> current)
     {
-        if (!folder.IsResumed || TryRead(folder) is not { Origin.Shared: var first } earlier)
+        if (!folder.IsResumed || TryRead(folder)?.LastOrDefault(one => one.Plan is not null)?.Plan
+            is not { Origin.Shared: var first } earlier)
             return current;
-        var isSame = first.Count == current.Count && earlier.Result.Campaign.AcceptsKnown == campaign.AcceptsKnown
+        var isSame = first.Count == current.Count && earlier.Campaign.AcceptsKnown == campaign.AcceptsKnown
             && first.Except(current)
                 .All(one => one.Key is CampaignIdentity.SharedSuite or CampaignIdentity.SharedKnownIssues);
         return isSame ? first : current;
@@ -57,11 +59,13 @@ internal sealed class SuiteUpgrade(Campaign campaign, ImmutableArray<Fault> faul
         && earlier.Outcomes.All(done => campaign.Runs.Any(run => IsSame(done.Run, run)))
         && earlier.Campaign.KnownIssues.All(old => campaign.KnownIssues.Any(issue => issue.Id == old.Id));
 
-    private StoredShard? TryRead(CampaignFolder folder)
+    private List<StoredJournal>? TryRead(CampaignFolder folder)
     {
         try
         {
-            return File.Exists(ShardFile.PathIn(folder)) ? ShardSearch.Read(folder, faults) : null;
+            return File.Exists(Path.Combine(folder.Root, CampaignViews.Plan))
+                ? ShardSearch.Read(folder.Root, faults)
+                : null;
         }
         catch (Exception failure) when (failure is StoreException or PlanException)
         {

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Journals;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
@@ -49,8 +50,10 @@ internal sealed class CostComparison(CostRequest request, TextWriter output)
 
     private async Task MeasureAsync(CancellationToken stop)
     {
+        using var trial = ActiveTrial.BeginQuiet("the measurement of cost");
         using var folder = TemporaryFolder.Create("cost");
-        await using var baseline = await StartAsync(request.Base ?? request.Node, request.BaselineSettings, "a");
+        await using var baseline = await StartAsync(
+            request.Base is { } old ? old with { IsBase = true } : request.Node, request.BaselineSettings, "a");
         await using var candidate = await StartAsync(request.Node, request.Settings, "b");
         if (!request.BaselineSettings.Unencrypted)
             await baseline.EncryptAsync(stop);

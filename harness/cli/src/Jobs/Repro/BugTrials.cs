@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Scheduling;
@@ -68,10 +69,13 @@ internal sealed class BugTrials : IBugTrials
     public ImmutableArray<KnownIssue> Bugs { get; }
 
     /// <summary>Returns a request's list, such that it confirms the bugs that are about to excuse something.</summary>
-    public static KnownIssueChoice AddTo(RolloutRequest build, TextWriter output) => build.KnownIssues with
+    public static KnownIssueChoice AddTo(RolloutRequest build, TextWriter output)
     {
-        Trials = new BugTrials(build, output) is { Bugs.IsEmpty: false } trials ? trials : null,
-    };
+        var trials = new BugTrials(build, output);
+        var known = build.KnownIssues with { Trials = trials.Bugs.IsEmpty ? null : trials };
+        ActiveTrial.Current.Journal.FindListed ??= (seen, stop) => ListedSightings.FindAsync(known, seen, stop);
+        return known;
+    }
 
     /// <summary>Checks whether an entry has an <c>avoid</c> that changes plans.</summary>
     public static bool Avoids(KnownIssue issue) => issue.Avoid is { IsEmpty: false };

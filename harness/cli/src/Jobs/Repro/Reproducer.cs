@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -42,6 +43,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
     /// </summary>
     public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
     {
+        using var trial = ActiveTrial.BeginTest($"the reproduction of {issue.Id}");
         var lives = new LifeReproducer(Template.Subject, Setup.ApplyTo(RandomPlans.Defaults), Queue, Announce);
         var feature = PlainReproductions.FindFeature(issue);
         var result = feature is null
@@ -55,6 +57,10 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Work
 
         if (result.Verdict == Verdict.Valid && IsInProof && !Template.IsBase)
             result = await lives.RunVariantsAsync(issue, Files.ListLives(issue), Known.Issues, stop) ?? result;
+
+        // Not every caller reports a failure that is another bug's.
+        if (result.ShowsBug || result.Verdict == Verdict.Valid)
+            trial.Finish();
         return Template.IsBase ? result : KeptLife.Keep(result, Known.RecordIn(Template.Subject), Template.Store);
     }
 

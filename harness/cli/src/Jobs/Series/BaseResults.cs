@@ -27,7 +27,7 @@ internal sealed class BaseResults(string key)
     }
 
     /// <summary>Returns all cached results for the request, without using them up.</summary>
-    public List<RunSample> ReadAll(RolloutRequest request) => [.. Read(PathOf(request))];
+    public List<RunSample> ReadAll(RolloutRequest request) => Read(PathOf(request));
 
     /// <summary>Returns the most recent cached results of other plans with the same configuration.</summary>
     public List<RunSample> ReadOthers(IReadOnlyCollection<RolloutRequest> requests) =>
@@ -53,8 +53,7 @@ internal sealed class BaseResults(string key)
             CacheFile.Append(path, result);
     }
 
-    private static IEnumerable<RunSample> Read(string path) =>
-        CacheFile.Read<RunSample>(path).Select(result => result with { IsStored = true });
+    private static List<RunSample> Read(string path) => CacheFile.Read<RunSample>(path);
 
     private string PathOf(RolloutRequest request)
     {

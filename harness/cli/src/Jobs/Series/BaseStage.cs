@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -32,16 +32,10 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
     /// <summary>Compares the builds, reusing conclusive comparisons when resuming.</summary>
     public async Task RunAsync(StageContext context)
     {
-        var (result, folder, output, signals) = (context.Runs, context.Folder, context.Output, context.Signals);
-        var shown = SelectAttempts(result);
-        var done = await ReadDecidedAsync(folder, signals.Abandon);
-        context.HasFailed |= done.Values.Any(comparison => comparison.Verdict == Verdict.Invalid);
-
-        // A repeat since then needs a comparison of its own.
-        done = done.RemoveRange(
-            shown.Where(one => ComparisonFile.Read(new RunFolder(one.Attempt.Entry.Folder!)) is null)
-                .Select(one => one.Id));
-        ComparisonFile.WriteAll(folder.Root, done);
+        var (result, output, signals) = (context.Runs, context.Output, context.Signals);
+        var done = context.Journal.Decide().Outcomes
+            .Where(run => run.Comparison is { Verdict: not Verdict.Unknown }).ToList();
+        context.HasFailed |= done.Exists(run => run.Comparison!.Verdict == Verdict.Invalid);
         if (against.Node.Node == order.Subjects[0].Node.Node)
         {
             try
@@ -55,8 +49,12 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         }
 
         await BaseSurvey.RunAsync(against, faults, context);
-        shown = shown.RemoveAll(one => order.Kind.IsAboutChange && !NeedsBase(one.Attempt, result));
-        var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
+        var shown = SelectAttempts(result)
+            .RemoveAll(one => order.Kind.IsAboutChange && !NeedsBase(one.Attempt, result));
+
+        // A run whose folder is gone cannot be compared, and keeps its own verdict.
+        var open = shown.RemoveAll(one => !Directory.Exists(one.Attempt.Entry.Folder)
+            || done.Exists(run => run.Entry == one.Attempt.Entry));
         if (open.IsEmpty)
             return;
 
@@ -70,9 +68,9 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
         await foreach (var (plan, comparison) in comparer.CompareAsync(group, plans))
         {
-            done = done.Add(plan.Id, comparison);
+            var attempt = open.First(one => one.Attempt.Entry.Folder == plan.First.Folder.Root).Attempt;
+            context.Journal.Add(new JournalRecord.Compared(attempt.Run.Id, plan.First.Folder.Label, comparison));
             context.HasFailed |= comparison.Verdict == Verdict.Invalid;
-            ComparisonFile.WriteAll(folder.Root, done);
             var writer = comparison.Verdict == Verdict.Valid ? context.Details : output;
             await writer.WriteLineAsync(PrintableText.Of($"{plan.Id}: {comparison.Reason}"));
             var news = comparison.Causes.RemoveAll(cause => cause is { Known: not null, Verdict: Verdict.Valid });
@@ -82,18 +80,17 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
     }
 
     /// <summary>
-    /// Selects the invalid runs to compare with the base build, with their ids for
-    /// <see cref="CampaignResult.WithComparisons"/>. Includes a first attempt if it showed a failure that its retry did
-    /// not.
+    /// Selects the invalid runs to compare with the base build, with their names. Includes a first attempt if it showed
+    /// a failure that its retry did not.
     /// </summary>
     public static ImmutableArray<(string Id, CampaignOutcome Attempt)> SelectAttempts(CampaignResult result) =>
     [
         .. from final in result.Final
            from attempt in result.Outcomes
            where attempt.Run.Id == final.Run.Id && attempt.Judgement?.Verdict == Verdict.Invalid
-           let isFinal = ReferenceEquals(attempt.Entry, final.Entry)
-           where isFinal || ListCauses(attempt).Except(ListCauses(final), StringComparer.Ordinal).Any()
-           select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),
+           where attempt.Entry == final.Entry
+               || ListCauses(attempt).Except(ListCauses(final), StringComparer.Ordinal).Any()
+           select (result.NameAttempt(attempt), attempt),
     ];
 
     /// <summary>Checks whether a run must be compared with the base build before the campaign can pass.</summary>
@@ -124,14 +121,5 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
             if (run.Folder.ReadSubject()?.Digest == digest && against.FindSharedProgram(request) is null)
                 stored.Keep(request, RunSample.Of(run, outcome.Policy));
         }
-    }
-
-    private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(
-        CampaignFolder folder, CancellationToken end)
-    {
-        var decided = ComparisonFile.ReadAll(folder.Root).Where(run => run.Value.Verdict != Verdict.Unknown).ToList();
-        var digest =
-            decided.Count == 0 ? null : await Subjects.DigestAsync(against.Node, engine: null, end);
-        return decided.Where(run => run.Value.BaseDigest == digest).ToImmutableDictionary(StringComparer.Ordinal);
     }
 }

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
@@ -25,7 +26,8 @@ internal sealed class BaseSurvey(BaseBuild against, ImmutableArray<Fault> faults
         var runs = context.Runs.Outcomes.OrderBy(run => run.Entry.Seconds)
             .Select(run => (context.Order.CreateRequest(run.Run), run.Judgement));
         var survey = new BaseSurvey(against, faults, context.Queue, context.Output);
-        BaseSight.Write(context.Folder.Root, await survey.AskAsync(runs, context.Runs.Campaign.Waivers, context.Stop));
+        var sight = await survey.AskAsync(runs, context.Runs.Campaign.Waivers, context.Stop);
+        context.Journal.Add(new JournalRecord.Surveyed(sight));
     }
 
     /// <param name="runs">The candidate's runs, the shortest first.</param>

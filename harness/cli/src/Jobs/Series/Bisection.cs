@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Journals;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
@@ -27,6 +28,7 @@ internal static class Bisection
     public static async Task<int> RunAsync(
         SeriesRequest series, Func<RolloutRequest, Task<RunSample>> run, TextWriter output)
     {
+        ActiveTrial.Current.Journal.ExpectsHarm = true;
         var sought = series.Sought ?? SoughtCause.Any;
         var rate = series.Rates?.Read(sought.Name) ?? default;
         var needed = CountNeeded();

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Scheduling;
@@ -30,7 +31,6 @@ internal sealed class BuildComparer : IDisposable
     private readonly CancellationTokenSource _end;
     private readonly Dictionary<(string Plan, string Build), QuietRuns> _launchers = [];
     private readonly Dictionary<ComparisonTurn, RunInProgress> _running = [];
-    private readonly long _began = TimeProvider.System.GetTimestamp();
     private BaseResults? _stored;
     private string? _digest;
 
@@ -69,6 +69,7 @@ internal sealed class BuildComparer : IDisposable
                 {
                     open.Remove(plan);
                     yield return (plan, await ConcludeAsync(plan));
+                    Judge(plan);
                 }
 
                 await FinishRunAsync();
@@ -90,10 +91,20 @@ internal sealed class BuildComparer : IDisposable
             if (!plan.Runs.IsDone)
                 plan.Runs.Interruption = "the comparison ended when another plan proved a regression";
             yield return (plan, await ConcludeAsync(plan));
+            Judge(plan);
         }
     }
 
     public void Dispose() => _end.Dispose();
+
+    /// <summary>Tells the journal that what the repeats have shown is in a comparison, which is recorded.</summary>
+    private static void Judge(PlanComparison plan)
+    {
+        using var trial = ActiveTrial.BeginTest($"the comparison of {plan.First.Folder.Label}");
+        foreach (var symptom in plan.Runs.Candidate.SelectMany(run => run.Symptoms))
+            trial.Judge(symptom.Identity.Appearance);
+        trial.Finish();
+    }
 
     private async Task<BuildComparison> ConcludeAsync(PlanComparison plan)
     {
@@ -127,8 +138,6 @@ internal sealed class BuildComparer : IDisposable
     private async Task PrepareAsync(ComparisonGroup group, IReadOnlyList<PlanComparison> plans)
     {
         CampaignJobs.ReserveThreads(Jobs);
-        if (_against.Budget != Timeout.InfiniteTimeSpan)
-            group.Budget = _against.Budget.TotalSeconds;
         foreach (var plan in plans)
             plan.Runs.SharedProgram = plan.Requests.Select(_against.FindSharedProgram)
                 .FirstOrDefault(name => name is not null);
@@ -150,7 +159,6 @@ internal sealed class BuildComparer : IDisposable
     /// <summary>Starts runs in free job slots and cancels unneeded ones. Returns whether any is running.</summary>
     private async Task<bool> StartRunsAsync(ComparisonGroup group, List<PlanComparison> plans)
     {
-        group.Elapsed = TimeProvider.System.GetElapsedTime(_began).TotalSeconds;
         while (group.Next(_running.Keys) is { } turn && _running.Count < Jobs)
             StartRun(plans.First(plan => plan.Runs == turn.Runs), turn);
         foreach (var (_, run) in _running.Where(one => group.IsWorse || one.Key.Runs.IsDecided))
@@ -194,7 +202,7 @@ internal sealed class BuildComparer : IDisposable
         try
         {
             var result = await run.Result;
-            if (turn.IsBase && turn.Runs.SharedProgram is null)
+            if (turn.IsBase && turn.Runs.SharedProgram is null && !end.IsCancellationRequested)
                 _stored?.Keep(run.Request, result);
             turn.Runs.Add(result, turn.IsBase);
             _output.WriteLine($"{run.Label} … {SeriesText.Describe(result)}");

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Schedules one command's build comparisons, which share a significance level, a time budget and the base's results.
+/// Schedules one command's build comparisons, which share a significance level and the base's results.
 /// </summary>
 /// <param name="shares">The Bonferroni divisor: the number of plans over all shards.</param>
 internal sealed class ComparisonGroup(int shares)
@@ -15,12 +15,6 @@ internal sealed class ComparisonGroup(int shares)
     private const int WidespreadPlans = 4;
 
     private readonly List<PairedRuns> _plans = [];
-
-    /// <summary>The seconds that all comparisons may take.</summary>
-    public double Budget { get; set; } = double.PositiveInfinity;
-
-    /// <summary>The seconds spent so far.</summary>
-    public double Elapsed { get; set; }
 
     /// <summary>The base build's earlier runs of other plans, for example from a nightly campaign.</summary>
     public IReadOnlyList<RunSample> Stored { get; set; } = [];

@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -39,7 +40,7 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
 
     public async Task RunAsync(StageContext context)
     {
-        _result.Write(context.Folder.Root);
+        Record(context, _result with { Folder = context.Folder.Root });
         if (order.Against is null)
             await BaseSurvey.RunAsync(lastGood, faults, context);
         var open = SortingTime.ListQuestions(context.Runs.Outcomes);
@@ -58,7 +59,8 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
                 Add(context, cause, RetrialKind.Requests, sent);
         }
 
-        open.RemoveAll(one => _result.Trials.Any(trial => trial.Cause == CauseSorting.Name(one.Cause)));
+        open.RemoveAll(one => !Directory.Exists(one.Run.Entry.Folder)
+            || _result.Trials.Any(trial => trial.Cause == CauseSorting.Name(one.Cause)));
 
         // Repeats take minutes, and cannot save a night that has failed.
         if (open.Count > 0 && !context.HasFailed && FindLeft() > TimeSpan.Zero)
@@ -145,24 +147,25 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
     {
         var trial = new Retrial(CauseSorting.Name(cause), kind, result);
         context.HasFailed |= result.Verdict == Verdict.Invalid || result.IsGrave;
-        _result = _result with { Trials = _result.Trials.Add(trial) };
-        _result.Write(context.Folder.Root);
+        Record(context, _result with { Trials = _result.Trials.Add(trial) });
         context.Output.WriteLine(PrintableText.Of($"  {trial.Cause}. {trial.Describe(_result.Build)}"));
     }
 
-    /// <summary>Keeps the other causes that the repeats showed, if they fail the night.</summary>
+    /// <summary>Keeps the other causes that the repeats showed, unless they pass.</summary>
     private void AddLaterFailures(StageContext context, IEnumerable<ComparedCause> others)
     {
         var seen = CauseSorting.ListNew(context.Runs.Outcomes);
-        var failures = others.Where(one => one.Verdict == Verdict.Invalid
-                || (CauseGravity.Of(one.Signature) == Severity.Grave && !seen.Contains(one.Appearance)))
+        var failures = others.Where(one => one.Verdict == Verdict.Invalid || (!seen.Contains(one.Appearance)
+                && (CauseGravity.Of(one.Signature) == Severity.Grave || one.IsOpenHarm)))
             .Select(one => new Retrial(one.Appearance, RetrialKind.Repeats, one))
             .ToLookup(trial => seen.Contains(trial.Cause));
-        _result = _result with
+        Record(context, _result with
         {
             Trials = _result.Trials.AddRange(failures[true]),
             LaterFailures = _result.LaterFailures.AddRange(failures[false]),
-        };
-        _result.Write(context.Folder.Root);
+        });
     }
+
+    private void Record(StageContext context, LastGoodResult result) =>
+        context.Journal.Add(new JournalRecord.Sorted(_result = result));
 }

@@ -38,17 +38,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// </summary>
     private const int RunsToTest = 3;
 
-    /// <summary>
-    /// Reruns for a failure stop after this many candidate runs without a recurrence. The lower limit applies when time
-    /// is short.
-    /// </summary>
-    private const int RunsToRecur = 6, LateRunsToRecur = 2;
-
-    /// <summary>
-    /// The fractions of the time budget after which only recurring failures get more runs. <c>AcceptedShare</c> applies
-    /// to accepted known issues, and <c>OtherShare</c> to other failures.
-    /// </summary>
-    private const double AcceptedShare = 0.1, OtherShare = 0.3;
+    /// <summary>Reruns for a failure stop after this many candidate runs without a recurrence.</summary>
+    private const int RunsToRecur = 6;
 
     private const int MaxListedDetails = 5;
 
@@ -109,11 +100,10 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private IEnumerable<CauseUnderTest> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
     /// <summary>
-    /// Checks whether an idle job may start a build's next run early. Unless time is short, the candidate waits for the
-    /// base build's first run, which often decides the comparison.
+    /// Checks whether an idle job may start a build's next run early. The candidate waits for the base build's first
+    /// run, which often decides the comparison.
     /// </summary>
-    public bool MayRunAhead(bool isBase) => !LacksRepeats && Open.Any()
-        && (isBase ? _base.Count <= Pairs : _base.Count + (Open.Any(IsLate) ? 1 : 0) > Pairs);
+    public bool MayRunAhead(bool isBase) => !LacksRepeats && Open.Any() && isBase == (_base.Count <= Pairs);
 
     /// <summary>
     /// Lists the undecided, unaccepted causes that every candidate run shows, and whose trigger the base has reached.
@@ -220,30 +210,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         var answer = Compare(question, group.Significance);
         if (answer.Verdict == Verdict.Invalid)
             answer = Compare(question, group.Significance / CountTests());
-        if (answer.Verdict != Verdict.Invalid && MayComeFromSharedProgram(question))
-            return answer with { Status = CauseStatus.Undecided };
-        if (answer.Status is CauseStatus.Shared || answer.Verdict == Verdict.Invalid)
-            return answer;
-
-        // A listed race may differ from run to run, and is not pursued for ever.
-        var isFading = IsLate(question) && !KeepsShowing(question);
-        if (answer.Base.Shown > 0)
-        {
-            var isDropped = IsListed(question) && (HasReachedRunLimit || isFading);
-            return isDropped ? answer with { Status = CauseStatus.Shared } : answer;
-        }
-
-        var isRare = isFading || IsRare(question);
-        var otherRuns = group.ListOtherRuns(this);
-        if (question.Cause.ListFindingCounts(otherRuns) is [.., var most] && (isRare || IsKnownAlike(question, most)))
-        {
-            var rate = question.Cause.Count(otherRuns) with { Runs = otherRuns.Count + answer.Base.Runs };
-            return answer with { Status = CauseStatus.SharedElsewhere, Base = rate };
-        }
-
-        return (question.Seen.IsAccepted && isRare)
-            || (IsListed(question) && (IsOutOfReach(question) || IsStrayEffect(question, [.. otherRuns, .. _base])))
-            ? answer with { Status = CauseStatus.Accepted }
+        return answer.Verdict != Verdict.Invalid && MayComeFromSharedProgram(question)
+            ? answer with { Status = CauseStatus.Undecided }
             : answer;
     }
 
@@ -251,15 +219,16 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     {
         var (cause, first, repeats) = (question.Cause, _candidate[question.FirstRun], _candidate.ToList());
         repeats.RemoveAt(question.FirstRun);
-        var quietTrials = (IsLate(question) ? LateRunsToRecur : RunsToRecur) - 1;
+        var others = group.ListOtherRuns(this);
         var severity = _candidate.Any(cause.IsGraveIn) ? Severity.Grave
             : question.Seen.IsWrongAnswer ? Severity.WrongAnswer
             : Severity.Outage;
-        var threshold = EvidenceThreshold.Run with { Significance = significance, QuietTrials = quietTrials };
+        var threshold = EvidenceThreshold.Run with { Significance = significance, QuietTrials = RunsToRecur - 1 };
         return ComparedCause.Of(cause.Name, new(severity, threshold, cause.Count(repeats), cause.Count(_base))
         {
             First = cause.Count([first]),
             IsListed = IsListed(question),
+            Elsewhere = cause.Count(others) with { Runs = others.Count },
             ExceedsEveryBaseRun = cause.ListFindingCounts(repeats is [] ? [first] : repeats) is [var least, ..]
                 && cause.ListFindingCounts(_base) is [.., var most] && least > most,
         });
@@ -306,40 +275,14 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private bool IsShownElsewhere(CauseUnderTest question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
 
-    /// <summary>
-    /// Checks whether a failure is a known issue that does not produce far more findings on the candidate build than on
-    /// the base.
-    /// </summary>
-    private bool IsKnownAlike(CauseUnderTest question, int findingsOfBase) => IsListed(question)
-        && !Rule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
-
-    /// <summary>
-    /// Checks whether a few one-off findings are side effects of known races that the base build also has. Cached base
-    /// runs always count as evidence; fresh ones count only when time is short.
-    /// </summary>
-    private bool IsStrayEffect(CauseUnderTest question, List<RunSample> baseRuns) =>
-        !question.Seen.EffectOf.IsEmpty && CountRecurrences(question) == 0
-        && IsKnownAlike(question, findingsOfBase: 0)
-        && question.Seen.EffectOf.All(issue => baseRuns.Exists(
-            run => (run.IsStored || IsLate(question)) && run.Symptoms.Any(one => one.Known == issue)));
-
     private int CountRecurrences(CauseUnderTest question) => _candidate.Count(question.Cause.IsShownBy) - 1;
-
-    /// <summary>
-    /// Checks whether the cause recurred in at least two thirds of the candidate's other runs, if any.
-    /// </summary>
-    private bool KeepsShowing(CauseUnderTest question) => 3 * CountRecurrences(question) >= 2 * (_candidate.Count - 1);
-
-    /// <summary>Checks whether another run would exceed the budget share for this kind of cause.</summary>
-    private bool IsLate(CauseUnderTest question) =>
-        group.Elapsed + Seconds > group.Budget * (question.Seen.IsAccepted ? AcceptedShare : OtherShare);
 
     /// <summary>
     /// Checks whether to stop rerunning the plan for a failure. The failure then stays undecided, unless the base build
     /// shows it under another plan.
     /// </summary>
     private bool IsGivenUp(CauseUnderTest question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
-        || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));
+        || (CountRecurrences(question) == 0 && _candidate.Count > RunsToRecur);
 
     private bool IsRare(CauseUnderTest question) => Rule.IsRare(
         new(CountRecurrences(question), _candidate.Count(question.Cause.Counts) - 1), question.Seen.IsAccepted);

@@ -25,9 +25,6 @@ internal sealed record RunSample(
     /// <summary>The names of the checks that an unknown format has switched off.</summary>
     public ImmutableArray<string> ChecksOff { get => field.IsDefault ? [] : field; init; }
 
-    /// <summary>Whether this sample came from the base build's result cache.</summary>
-    internal bool IsStored { get; init; }
-
     internal bool ResemblesBug { get; init; }
 
     public static RunSample Read(RunFolder folder, OutcomePolicy policy)
@@ -61,15 +58,7 @@ internal sealed record RunSample(
             var name = $"{count.Signature} (found by {count.Checker}{keys})";
             var cause = verdict.Causes.FirstOrDefault(one => one.Parts.Any(part => part.Signature == count.Signature));
             var trigger = cause is null ? [] : milestones.FindTrigger(cause);
-            var issues = verdict.Causes
-                .Where(one => one.Parts.Any(part => (part.Signature, part.Checker) == (count.Signature, count.Checker)))
-                .Select(one => one.Known).ToList();
-            return new(name, name, int.CreateSaturating(count.Count), trigger)
-            {
-                IsCount = true,
-                IsAccepted = true,
-                EffectOf = count.Keys is null && !issues.Contains(item: null) ? [.. issues.OfType<string>()] : [],
-            };
+            return new(name, name, int.CreateSaturating(count.Count), trigger) { IsCount = true, IsAccepted = true };
         }
 
         IEnumerable<Symptom> Describe(Cause cause)

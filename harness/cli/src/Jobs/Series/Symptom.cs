@@ -35,13 +35,6 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     /// <inheritdoc cref="CauseIdentity.Step"/>
     public string? Step { get; init; }
 
-    /// <summary>
-    /// The known issues that explain all the findings that this symptom counts. Empty if the symptom counts cleartext
-    /// findings or is not a count.
-    /// </summary>
-    [JsonIgnore]
-    public ImmutableArray<string> EffectOf { get; init; } = [];
-
     [JsonIgnore]
     public CauseIdentity Identity => new(Mechanism, Signature) { IsKnown = IsAccepted, Step = Step };
 

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -32,7 +33,7 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
 
     public async Task RunAsync(StageContext context)
     {
-        var shared = CampaignCause.Of(context.Runs.WithComparisons(context.Folder))
+        var shared = CampaignCause.Of(context.Journal.Decide())
             .Where(cause => cause.Compared?.Verdict == Verdict.Valid).Select(cause => CauseSorting.Name(cause.Cause));
         var open = CauseSorting.ListNew(context.Runs.Outcomes)
             .ExceptBy(shared, same => same.Key, StringComparer.Ordinal)
@@ -71,7 +72,11 @@ internal sealed class RequestsStage(CampaignOrder order) : ICampaignStage
                     new RunFolder(run.Entry.Folder!), run.Run.Plan, cause, order.FindSubject(run.Run), PerCause);
                 if (await RequestSearch.FindAsync(one, FindLeft(), end.Token) is { } found
                     && await ShrunkTest.WriteAsync(one, found, end.Token) is { Path: { } path })
-                    return CauseRequests.Copy(path, context.Folder.Root);
+                {
+                    var copy = CauseRequests.Copy(path, context.Folder.Root);
+                    context.Journal.Add(new JournalRecord.Shrunk(copy));
+                    return copy;
+                }
             }
         }
         catch (Exception failure)

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Shrinking;
@@ -23,6 +24,7 @@ internal static class ShrinkSession
 {
     public static async Task<int> RunAsync(ShrinkOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
+        ActiveTrial.Current.Journal.ExpectsHarm = true;
         output.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,

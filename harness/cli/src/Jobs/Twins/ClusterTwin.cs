@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Scripts;
 
@@ -93,6 +94,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
         RecordExit();
         List<NodeError> all = [.. _exits];
         _exits.Clear();
+        all.ForEach(exit => ActiveTrial.Current.Judge(exit.Signature));
         return all;
     }
 

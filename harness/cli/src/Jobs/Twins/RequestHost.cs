@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -72,6 +73,7 @@ internal sealed class RequestHost : IAsyncDisposable
             await Task.Delay(Poll, TimeProvider.System, stop);
         if (Find() is not { LastExit: { } exit } ended)
             return null;
+        ActiveTrial.Current.Judge([ended]);
         var panic = exit.Output.FirstOrDefault(line => line.StartsWith("panic:", StringComparison.Ordinal));
         var error = ExitWatcher.FindExit([ended]) ?? ExitWatcher.ReadError(exit);
         return error with { Text = $"{ended.Id}, exit code {exit.ExitCode}: {panic ?? error.Text}" };

@@ -3,8 +3,10 @@ using System.IO.Compression;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Lives.Review;
 
@@ -76,6 +78,17 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
         return (Approved?.ApplyTo(report) ?? report) with { Source = Place };
     }
 
+    /// <summary>
+    /// Decides the output of <c>twins</c> or a log of lives, with what the journal beside it has seen.
+    /// </summary>
+    public TwinReport DecideAlone()
+    {
+        var report = Decide();
+        return OpenSightings.Find(JournalFiles.Read(Place, FaultCatalogue.All)).Clause is { } open
+            ? report with { Doubts = report.Doubts.Add(open), HasOpenHarm = true }
+            : report;
+    }
+
     /// <summary>Replaces what a report says about its lives. A log that is cut short takes nothing back.</summary>
     private static TwinReport Join(TwinReport lives, TwinReport stored)
     {
@@ -89,6 +102,7 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
             Differences = [.. lives.Differences, .. kept],
             Doubts = doubts,
             HasUnconfirmed = lives.HasUnconfirmed || (stored.HasUnconfirmed && doubts.Length > lives.Doubts.Length),
+            HasOpenHarm = lives.HasOpenHarm || (stored.HasOpenHarm && doubts.Length > lives.Doubts.Length),
             NotCompared = Renew(stored.NotCompared, lives.NotCompared),
             Notes = Renew(stored.Notes, lives.Notes),
             ExpiredExamples = [.. lives.ExpiredExamples.Union(stored.ExpiredExamples, StringComparer.Ordinal)],

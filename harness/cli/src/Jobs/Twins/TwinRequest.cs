@@ -13,7 +13,6 @@ using Elastickv.Jepsen.Workloads.Twins;
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
 /// <summary>The builds, request tables and settings of a differential test.</summary>
-/// <param name="Base">The build to compare it with; null to compare it with itself without encryption.</param>
 internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
 {
     /// <summary>
@@ -26,6 +25,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     /// <summary>The usual time of the required lives on two cores: with processes, and in containers.</summary>
     public static readonly TimeSpan UsualLives = TimeSpan.FromMinutes(7), ContainerLives = TimeSpan.FromMinutes(9);
+
+    /// <summary>The build to compare with; null to compare the node with itself without encryption.</summary>
+    public RunSubject? Base { get; init; } = Base is null ? null : Base with { IsBase = true };
 
     /// <summary>The requests to send. They decide the <see cref="Scope"/>.</summary>
     public required IReadOnlyList<RequestTable> Tables { get; init; }

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Doctor;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
@@ -53,7 +54,8 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
             + $"seed {request.Seed}");
 
         // An earlier comparison's report must not be approved in place of one that was killed.
-        LifeLog.Clear(folder);
+        File.Delete(Path.Combine(folder, LifeLog.FileName));
+        using var trial = ActiveTrial.BeginTest("the lives and requests");
         ReportSoFar.Write(folder);
         foreach (var (name, text) in request.Inputs)
             await File.WriteAllTextAsync(Path.Combine(folder, name), text, CancellationToken.None);
@@ -67,6 +69,7 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         foreach (var line in report.ListDetails())
             details.WriteLine(line);
         report.Write(folder);
+        trial.Finish();
         details.WriteLine($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
         return report;
     }
@@ -76,8 +79,13 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
     public void Print(string line) => (Details ?? output).WriteLine($"  {ErrorLine.Of(line)}");
 
-    /// <summary>Prints a harm that has been seen once.</summary>
-    public void Sight(string what) => output.WriteLine(ErrorLine.Of($"SEEN, not yet confirmed: {what}"));
+    /// <summary>Records and prints a harm that has been seen once.</summary>
+    public void Sight(string what)
+    {
+        ActiveTrial.Current.See(what, what);
+        ActiveTrial.Current.Judge(what);
+        output.WriteLine(ErrorLine.Of($"SEEN, not yet confirmed: {what}"));
+    }
 
     /// <inheritdoc cref="ExcuseTest"/>
     public async Task<bool> MayExcuseAsync(KnownIssue issue, bool isGrave, CancellationToken stop)

@@ -25,7 +25,7 @@ internal static class LifeDrafts
         {
             return
             [
-                .. from report in new[] { TwinReport.Read(folder), LivesResult.Read(folder)?.Stored.Twins }
+                .. from report in new[] { folder, Path.Combine(folder, LivesResult.Name) }.Select(TwinReport.Read)
                    from found in report?.Differences ?? []
                    where found is { Life: not null, Violation: not null, Fixes: null, Returns: null }
                    select Create(Life.Parse(found.Life!), found.Violation!),

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Local;
 using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis.Faults;
 
@@ -22,12 +23,13 @@ internal static class ClusterFactory
                 MachineCheck.With(MachineResources.StoreDisk(request.Store)).Require(request.Plan.Settings.Nodes);
             if (request.Plan.Settings.KekService is { } kind)
                 say($"starting the key service ({NodeSetupOptions.NameOf(kind)})");
-            if (request.Engines.Count > 0)
-                return await HostsCluster.CreateAsync(
-                    Containers(request, folder, say), request.Engines, TimeProvider.System, stop);
-            return request.Driver.Driver == Driver.Docker
-                ? await Drivers.CreateAsync(Containers(request, folder, say), stop)
-                : await Drivers.CreateAsync(Processes(request, folder), stop);
+            var cluster = request.Engines.Count > 0
+                ? await HostsCluster.CreateAsync(
+                    Containers(request, folder, say), request.Engines, TimeProvider.System, stop)
+                : request.Driver.Driver == Driver.Docker
+                    ? await Drivers.CreateAsync(Containers(request, folder, say), stop)
+                    : await Drivers.CreateAsync(Processes(request, folder), stop);
+            return ActiveTrial.Current.Watch(cluster, request.Subject.IsBase);
         }
         catch (Exception exception) when (exception is ClusterException or EngineException or OperationCanceledException)
         {

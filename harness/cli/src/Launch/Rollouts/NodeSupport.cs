@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Runs;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -45,6 +46,7 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
     public static async Task<NodeSupport> ProbeAsync(RolloutRequest request, TextWriter output, CancellationToken stop)
     {
         output.WriteLine($"probing what {request.Subject.Node} supports");
+        using var trial = ActiveTrial.BeginQuiet("the probe of the build");
         var folder = new RunStore(request.Store).Create(FolderName, DateTimeOffset.UtcNow);
         try
         {

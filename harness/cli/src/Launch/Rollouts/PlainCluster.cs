@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Workloads.Scripts;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -33,9 +34,10 @@ internal static class PlainCluster
         CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(folder);
-        return node.Driver == RunSubject.DockerDriver
+        var cluster = node.Driver == RunSubject.DockerDriver
             ? await Drivers.CreateAsync(Containers(), cancellationToken)
             : await Drivers.CreateAsync(Processes(), cancellationToken);
+        return ActiveTrial.Current.Watch(cluster, node.IsBase);
 
         ProcessClusterOptions Processes() => new()
         {

@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -37,10 +38,10 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         signals.OnSignal = again => display.WriteLine(StopText.Of(RunStage.Starting, again));
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
         output.WriteLine(Subjects.Announce(new Provenance([subject], Started: null)));
-        var store = new RunStore(request.Store);
-        var folder = store.Create(request.Name, DateTimeOffset.UtcNow);
+        var folder = new RunStore(request.Store).Create(request.Name, DateTimeOffset.UtcNow);
         created(folder);
         using var inUse = RunLock.Share(folder);
+        using var trial = ActiveTrial.BeginTest($"the run {folder.Label}", folder.Root);
         var clock = new RunClock(TimeProvider.System);
         var ending = new RunEnding(folder, faults, request.KnownIssues with { IsCarried = true, Later = null }, output)
         {
@@ -48,20 +49,22 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             Programs = [.. programs.Values],
             Purpose = purpose,
             IsVerbose = request.IsVerbose,
+            CheckUntil = purpose.IsShown || trial.Journal.ExpectsHarm ? null : trial.Journal.Abandon,
         };
         RunVerdict? verdict = null;
         await using (var cluster = await ClusterFactory.CreateAsync(request, folder, display.WriteLine, signals.Stop))
         {
-            PlanFile.Write(request.Plan, folder.Plan);
-            new RunLists(folder).Write(request.KnownIssues);
-            await ending.SaveConfirmationsAsync(signals.Abandon);
-            RunFormats.Write(folder);
-            if (purpose.IsShown)
-                store.MarkLatest(folder);
-            output.WriteLine($"run  {folder.Root}");
-            if (request.Recorded is { } recorded && SubjectText.Change(recorded, subject) is { } change)
-                output.WriteLine(change);
-            await RunAsync(request with { Subject = subject }, cluster, clock, folder, display);
+            await BeginAsync(request, subject, folder, ending);
+            try
+            {
+                await RunAsync(request with { Subject = subject }, cluster, clock, folder, display);
+            }
+            catch (OperationCanceledException)
+                when (ending.CheckUntil is not null && signals.Stop.IsCancellationRequested)
+            {
+                // What it has left is checked below.
+            }
+
             if (request.Keep)
             {
                 verdict = await JudgeAsync();
@@ -83,12 +86,31 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             ending.Print();
         return new JudgedRun(folder, verdict);
 
-        // An interrupted run is still checked; only an aborted one gets no verdict.
-        Task<RunVerdict> JudgeAsync()
+        // An interrupted run is still checked; only a second signal leaves it without a verdict.
+        async Task<RunVerdict> JudgeAsync()
         {
             signals.OnSignal = again => display.WriteLine(StopText.WhileJudging(folder.Root, again));
-            return ending.JudgeAsync(signals.Abandon);
+            var judged = await ending.JudgeAsync(signals.Abandon);
+            trial.Finish();
+            return judged;
         }
+    }
+
+    private async Task BeginAsync(RolloutRequest request, RunSubject subject, RunFolder folder, RunEnding ending)
+    {
+        PlanFile.Write(request.Plan, folder.Plan);
+        new RunLists(folder).Write(request.KnownIssues);
+        await ending.SaveConfirmationsAsync(signals.Abandon);
+        RunFormats.Write(folder);
+        if (purpose.IsShown)
+        {
+            new RunStore(request.Store).MarkLatest(folder);
+            ActiveTrial.Current.Journal.KeepIn(folder.Root);
+        }
+
+        output.WriteLine($"run  {folder.Root}");
+        if (request.Recorded is { } recorded && SubjectText.Change(recorded, subject) is { } change)
+            output.WriteLine(change);
     }
 
     private async Task RunAsync(
@@ -97,7 +119,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         using var history = HistoryWriter.Create(folder.History);
         using var timeline = TimelineWriter.Create(folder.Timeline);
         using var workload = WorkloadCatalogue.Create(request.Plan, TimeProvider.System, request.Client);
-        var early = new EarlyFindings();
+        var (early, trial) = (new EarlyFindings(), ActiveTrial.Current);
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.DriverNote, [], $"{request.Driver}"));
         timeline.Append(
             RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject with { CarriesLists = true }));
@@ -127,6 +149,8 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         void Write(RunEvent happened)
         {
             timeline.Append(happened);
+            if (happened.Data is NodeExited or NodeStarted { Result: StartResult.Refused })
+                trial.Judge(cluster.Nodes.Where(node => happened.Nodes.Contains(node.Id)));
             if (happened.Data is ActionEnded)
                 display.WriteLine(TextLayout.Clip($"step {happened.Name} {happened.Detail}"));
             foreach (var finding in early.Add(happened))

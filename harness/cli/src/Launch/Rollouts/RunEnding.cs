@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -35,6 +36,9 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     /// <summary>The external programs that the user allowed this run to execute. A replay needs them too.</summary>
     public ImmutableArray<string> Programs { get; init; } = [];
 
+    /// <summary>If set, only this ends the checks. The other tokens then end only trials and the upload.</summary>
+    public CancellationToken? CheckUntil { get; init; }
+
     /// <summary>Stores with the run what its build has shown so far. Without a node, the stored results stay.</summary>
     public async Task SaveConfirmationsAsync(CancellationToken cancellationToken)
     {
@@ -46,7 +50,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     public async Task<RunVerdict> JudgeAsync(CancellationToken cancellationToken)
     {
         var clock = new RunClock(TimeProvider.System);
-        await SaveConfirmationsAsync(cancellationToken);
+        await SaveConfirmationsAsync(CheckUntil ?? cancellationToken);
         var stored = known.ApplyTo(Load());
         var subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried, Programs = Programs };
         stored = stored with { Subject = subject };
@@ -68,7 +72,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         // A run without output is part of a campaign or a search, which reports for it.
         if (Purpose.IsShown)
             await JobSummary.AppendAsync(RunMarkdown.Format(stored, verdict), output);
-        if (Purpose.IsKept)
+        if (Purpose.IsKept && !(CheckUntil is not null && cancellationToken.IsCancellationRequested))
             await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
         return verdict;
     }
@@ -98,20 +102,33 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     {
         await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
         using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
+        var (end, untried) = (CheckUntil ?? stop, new List<string>());
 
         // The check waits for a trial on its own thread, since a second check would take as long as the first.
         run = run with { Confirm = known.Trials is null ? null : bug => ConfirmAsync(bug).GetAwaiter().GetResult() };
-        var verdict = await Task.Run(() => RunJudge.Judge(run, workload, stop), CancellationToken.None);
+        var verdict = await Task.Run(() => RunJudge.Judge(run, workload, end), CancellationToken.None);
         foreach (var issue in known.Issues.Where(issue => issue.IsReproducedBy(run.Plan.Scenario?.Name)
             && verdict.Causes.Any(cause => IssueReference.Names(cause.Known, issue))))
-            await (known.Trials?.AddSightingAsync(issue, run.Subject, stop) ?? Task.CompletedTask);
+            await (known.Trials?.AddSightingAsync(issue, run.Subject, end) ?? Task.CompletedTask);
         return verdict;
 
         async Task<Confirmations> ConfirmAsync(KnownIssue bug)
         {
-            var results = await known.Trials!.ConfirmAsync(bug, queue: null, stop);
+            Confirmations results;
+            try
+            {
+                results = await known.Trials!.ConfirmAsync(bug, queue: null, stop);
+            }
+            catch (OperationCanceledException) when (!end.IsCancellationRequested)
+            {
+                // Without time for its trial, the entry can neither be believed nor be refused.
+                untried.Add(bug.Id);
+                ActiveTrial.Current.See(bug.Id, $"a finding resembles {bug.Id}", run.Subject.IsBase, folder.Root);
+                results = await known.Trials!.ReadAsync(end);
+            }
+
             new RunLists(folder).Write(results);
-            return results;
+            return new(results.Standings.RemoveRange(untried));
         }
     }
 

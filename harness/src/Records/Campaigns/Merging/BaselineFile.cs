@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Releases;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -25,11 +27,12 @@ internal static class BaselineFile
                 return new Baseline(path, [.. Causes(file, "causes"), .. Causes(file, "baseline", "not-retested")])
                 {
                     Promises = ReadList<PromiseRecord>(file, "promises"),
-                    Open = OpenRuns.Read([Path.GetDirectoryName(file)!], faults),
+                    Open = ReadOpen(Path.GetDirectoryName(Path.GetFullPath(file))!, faults),
                 };
             }
 
-            var result = CampaignMerge.Read([path], faults);
+            using var own = new CommandJournal([]);
+            var result = Ledger.Decide(ShardSearch.ReadShards([path], own, new([], [], []), faults));
 
             // A shard compared itself with the whole baseline, so what it did not retest says little.
             var carried = result.Sources is [var (shard, folder)] && shard == Shard.Whole
@@ -38,7 +41,7 @@ internal static class BaselineFile
             return new Baseline(path, [.. CampaignCause.Of(result).Select(cause => cause.Record), .. carried])
             {
                 Promises = [.. PromiseRow.ListAll(result).Select(row => new PromiseRecord(row.Promise.Id, row.Status))],
-                Open = OpenRuns.Read(result.Sources.Select(source => source.Folder), faults),
+                Open = OpenRuns.None.Add(OpenRuns.Of(result)),
             };
         }
         catch (StoreException exception)
@@ -66,6 +69,11 @@ internal static class BaselineFile
 
         static bool IsOfRun(string file) => File.Exists(new RunFolder(Path.GetDirectoryName(file)!).Plan);
     }
+
+    private static OpenRuns ReadOpen(string folder, ImmutableArray<Fault> faults) => OpenRuns.None.Add(
+        JournalFiles.AreIn(folder)
+            ? OpenRuns.Of(Ledger.Decide(ShardSearch.Read(folder, faults)))
+            : OldCampaign.ReadOpen(folder, faults));
 
     private static bool Has(string file, string field)
     {

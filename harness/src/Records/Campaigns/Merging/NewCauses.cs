@@ -76,8 +76,14 @@ internal static class NewCauses
     private static List<string> ListRuns(CampaignFolder campaign)
     {
         if (File.Exists(campaign.Order))
-            return [.. RunLocator.Entries(campaign).OrderBy(run => run.Seconds)
-                .Select(run => run.Folder).OfType<string>()];
+        {
+            return
+            [
+                .. JournalFile.Read<CampaignEntry>(campaign.RunList).OrderBy(run => run.Seconds)
+                    .Select(run => run.Folder).OfType<string>(),
+            ];
+        }
+
         using var merged = JsonDocument.Parse(File.ReadAllBytes(campaign.Verdict));
         return
         [

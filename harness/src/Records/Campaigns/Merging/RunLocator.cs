@@ -1,34 +1,34 @@
-using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary>Finds the runs of a campaign folder that may have been moved: its journal has paths of another machine.</summary>
+/// <summary>
+/// Finds the files of a campaign that may have been moved: its journals have paths of another machine.
+/// </summary>
 internal static class RunLocator
 {
-    /// <summary>
-    /// Returns the journal's entries, plus runs that got a verdict but were not journaled before the suite was killed.
-    /// </summary>
-    public static IEnumerable<CampaignEntry> Entries(CampaignFolder folder)
+    /// <summary>Points a journal's records at the runs and files that are now around it.</summary>
+    public static StoredJournal Relocate(StoredJournal journal)
     {
-        var journal = JournalFile.Read<CampaignEntry>(folder.Journal);
-        return journal.Concat(new RunUnderWay(folder).Unrecorded(journal).Where(entry => FindVerdict(folder, entry.Folder!) is not null));
-    }
+        var (root, folder) = (journal.Folder, new CampaignFolder(journal.Folder, IsResumed: true));
+        return new(root, [.. journal.Records.Select(Move).OfType<JournalRecord>()]);
 
-    /// <summary>
-    /// Loads an entry's outcome, resolving its run folder locally. A missing verdict file is recorded as an error.
-    /// </summary>
-    public static CampaignOutcome Outcome(CampaignFolder folder, CampaignRun run, CampaignEntry entry)
-    {
-        if (entry.Folder is not { } recorded)
-            return new CampaignOutcome(run, entry, Judgement: null);
-        entry = entry with { Folder = Locate(folder, recorded) };
-        if (entry.GivenUp)
-            return new CampaignOutcome(run, entry, Judgement: null);
-        if (FindVerdict(folder, recorded) is not { } path)
-            return new CampaignOutcome(run, entry with { Error = $"its verdict is missing from {folder.Root}" }, Judgement: null);
-        using var stream = File.OpenRead(path);
-        return new CampaignOutcome(run, entry, VerdictFile.Read(stream, path));
+        JournalRecord? Move(JournalRecord record) => record switch
+        {
+            JournalRecord.RunBegan run => run with { Folder = Locate(folder, run.Folder) },
+            JournalRecord.RunEnded { Entry.Folder: { } recorded } run =>
+                run with { Entry = run.Entry with { Folder = Locate(folder, recorded) } },
+            JournalRecord.Answered one => one with
+            {
+                Report = one.Report with { Folder = one.IsLives ? Path.Combine(root, LivesResult.Name) : root },
+            },
+            JournalRecord.Sorted one => new JournalRecord.Sorted(one.Result with { Folder = root }),
+            JournalRecord.Shrunk one => Path.Combine(root, CauseRequests.Folder, Path.GetFileName(one.Path)) is var path
+                && File.Exists(path) ? new JournalRecord.Shrunk(path) : null,
+            _ => record,
+        };
     }
 
     /// <summary>The run's folder in the store of the campaign; the recorded path if that store lacks it.</summary>
@@ -42,7 +42,4 @@ internal static class RunLocator
 
     /// <summary>Returns the <c>NAME/TIME</c> suffix of a run's path.</summary>
     public static string Label(string run) => string.Join('/', run.Split('/', StringSplitOptions.RemoveEmptyEntries).TakeLast(2));
-
-    private static string? FindVerdict(CampaignFolder folder, string recorded) =>
-        Array.Find([VerdictCopy(folder, recorded), new RunFolder(Locate(folder, recorded)).Verdict], File.Exists);
 }

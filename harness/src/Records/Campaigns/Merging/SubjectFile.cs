@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -48,7 +49,7 @@ internal static class SubjectFile
     private static Provenance Reconstruct(CampaignFolder folder)
     {
         var order = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(folder.Order)) ?? [];
-        var runs = JournalFile.Read<CampaignEntry>(folder.Journal)
+        var runs = JournalFile.Read<CampaignEntry>(folder.RunList)
             .Where(entry => entry.Folder is not null)
             .Select(entry => new RunFolder(RunLocator.Locate(folder, entry.Folder!)))
             .ToList();
@@ -66,9 +67,10 @@ internal static class SubjectFile
     private static RunSubject Outline(CampaignFolder folder, string driver, string digest)
     {
         var subject = new RunSubject(driver, Node: "") { IsNamed = true, Digest = digest };
-        if (!File.Exists(ShardFile.PathIn(folder)))
+        var plan = Path.Combine(folder.Root, CampaignViews.Plan);
+        if (!File.Exists(plan))
             return subject;
-        using var shard = JsonDocument.Parse(File.ReadAllText(ShardFile.PathIn(folder)));
+        using var shard = JsonDocument.Parse(File.ReadAllText(plan));
         var shared = shard.RootElement.GetProperty("origin").GetProperty("shared");
         return subject with
         {

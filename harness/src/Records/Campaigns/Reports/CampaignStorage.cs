@@ -17,7 +17,8 @@ internal static class CampaignStorage
         var examples =
             CampaignCause.Of(result).Select(cause => cause.Quickest.Entry.Folder).ToHashSet(StringComparer.Ordinal);
         foreach (var outcome in result.Outcomes.Where(
-            one => one.Verdict == Verdict.Valid && one.Outcome.NewCauses.IsEmpty))
+            one => one is { Verdict: Verdict.Valid, Outcome.NewCauses.IsEmpty: true }
+                && Directory.Exists(one.Entry.Folder)))
         {
             stop.ThrowIfCancellationRequested();
             var run = new RunFolder(outcome.Entry.Folder!);

@@ -23,6 +23,7 @@ internal static class CampaignVerdictFile
         var document = new CampaignDocument(result);
         var content = new
         {
+            Next = document.Action,
             Version = CampaignFolder.CurrentVersion,
             Campaign = result.Campaign.Name,
             Verdict = VerdictName.Of(result.Verdict),
@@ -32,7 +33,7 @@ internal static class CampaignVerdictFile
             Answer = document.Answer.Title,
             result.Campaign.Tested.Subjects,
             result.Campaign.Tested.Started,
-            Reasons = CampaignPolicy.Objections(result).Select(objection => objection.Reason),
+            Reasons = result.Objections.Select(objection => objection.Reason),
             Complete = result.Campaign.IsComplete,
             Shards = result.Sources.IsEmpty ? null : result.Sources.Select(source => new { Shard = $"{source.Shard}", source.Folder }),
             result.Incomplete,

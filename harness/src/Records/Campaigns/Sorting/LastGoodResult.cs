@@ -1,52 +1,27 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
-using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
 /// <summary>
-/// <c>last-good.json</c>: what a nightly's new causes did on both builds. It holds no conclusions, so that a merge
-/// sorts each cause by the evidence of all shards.
+/// What a nightly's new causes did on both builds. It holds no conclusions, so that a merge sorts each cause by
+/// the evidence of all shards.
 /// </summary>
 /// <param name="Build">What reports call the last good build: its commit, if that is known.</param>
 internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Trials) : IStageResult
 {
-    private const string FileName = "last-good.json";
-
-    private static readonly JsonSerializerOptions Json =
-        new(CampaignVerdictFile.Options) { RespectNullableAnnotations = true };
-
-    /// <summary>The causes that only the repeats showed, and that fail. Each has its run.</summary>
+    /// <summary>The causes that only the repeats showed, and that do not pass. Each has its run.</summary>
     public ImmutableArray<Retrial> LaterFailures { get; init; } = [];
 
     /// <summary>The folder of the campaign or merge.</summary>
     [JsonIgnore]
     public string Folder { get; init; } = "";
-
-    /// <exception cref="StoreException">The file is damaged.</exception>
-    public static LastGoodResult? Read(string folder)
-    {
-        var path = Path.Combine(folder, FileName);
-        try
-        {
-            return File.Exists(path)
-                ? StoredJson.Parse<LastGoodResult>(File.ReadAllBytes(path), Json) with { Folder = folder }
-                : null;
-        }
-        catch (JsonException failure)
-        {
-            throw new StoreException($"{path} is damaged: run that shard again.", failure);
-        }
-    }
-
-    public static void Delete(string folder) => File.Delete(Path.Combine(folder, FileName));
 
     /// <summary>Gives each run with new causes the verdict that they have for the campaign.</summary>
     public static ImmutableArray<CampaignOutcome> Weigh(
@@ -62,9 +37,6 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
                 ? null
                 : outcome.NewCauses.Max(cause => sorted[CauseSorting.Name(cause)].Verdict);
     }
-
-    public void Write(string folder) => AtomicFile.Write(
-        Path.Combine(folder, FileName), file => JsonSerializer.Serialize(file, this, CampaignVerdictFile.Options));
 
     /// <summary>Sorts the new causes of these runs. The keys are from <see cref="CauseSorting.Name"/>.</summary>
     public Dictionary<string, SortedCause> Sort(IEnumerable<CampaignOutcome> runs) => (
@@ -83,22 +55,21 @@ internal sealed record LastGoodResult(string Build, ImmutableArray<Retrial> Tria
         List<StageCheck> others =
         [
             .. LaterFailures.Select(one => new StageCheck(
-                one.Cause, Verdict.Invalid, $"a repeat showed {one.Cause}, in {one.Result.Run}")),
+                one.Cause,
+                one.Result.IsGrave || CauseGravity.Of(one.Result.Signature) == Severity.Grave
+                    ? Verdict.Invalid
+                    : one.Result.Verdict,
+                $"a repeat showed {one.Cause}, in {one.Result.Run}")),
             .. ListDoubts(result),
         ];
         return new("new causes", [.. causes, .. others])
         {
             Clause = LaterFailures.IsEmpty ? null : "a repeat showed another failure",
+            Harm = LaterFailures.IsEmpty ? null : others[0].Message,
             Problems = others.Select(check => ReportItem.Problem(check.Verdict!.Value, check.Message)),
             Fields = [("last-good", Build)],
         };
     }
-
-    public IStageResult Merge(IStageResult later) => this with
-    {
-        Trials = [.. Trials.Union(((LastGoodResult)later).Trials)],
-        LaterFailures = [.. LaterFailures.Union(((LastGoodResult)later).LaterFailures)],
-    };
 
     public IStageResult CopyFiles(string folder) => this with { Folder = folder };
 

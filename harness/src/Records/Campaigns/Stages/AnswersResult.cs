@@ -8,14 +8,6 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 /// <summary>The result of a campaign's differential test.</summary>
 internal sealed record AnswersResult(TwinReport Twins) : IStageResult
 {
-    public static AnswersResult? Read(string folder) => TwinReport.Read(folder) is { } twins ? new(twins) : null;
-
-    public static void Delete(string folder)
-    {
-        if (Directory.Exists(folder))
-            File.Delete(Path.Combine(folder, TwinReport.FileName));
-    }
-
     public StageReport Describe(CampaignResult result) => Describe(
         result,
         ("twins", "same-answers", "Answers"),
@@ -31,6 +23,7 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
         return new(names.Suite, [new(names.Case, Twins.Verdict, text) { Details = details }])
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
+            Harm = Twins.FindHarm(),
             Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
             Problems = Twins.Verdict == Verdict.Unknown
                 ? [ReportItem.Problem(Verdict.Unknown, text)]
@@ -40,19 +33,13 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
         };
     }
 
-    public IStageResult Merge(IStageResult later) =>
-        ((AnswersResult)later).Twins.Verdict < Twins.Verdict
-        && Twins is { Verdict: Verdict.Invalid } or { HasUnconfirmed: true }
-            ? this
-            : later;
-
     public IStageResult CopyFiles(string folder) => new AnswersResult(Twins.CopyReproductions(folder));
 
     private Advice Advise(ReportItem failure)
     {
         if (Twins.Baseline == TwinReport.Clear)
             return new("Fix the code, or list the bug as known. To see the finding again:", failure.Command);
-        if (Twins.FindBroken() is not null)
+        if (Twins.FindHarm() is not null)
             return new("Fix your change: no approval can accept this finding. To see it again:", failure.Command);
         if (Twins.FormatApproveCommand() is not { } command)
         {

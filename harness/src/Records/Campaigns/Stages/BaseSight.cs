@@ -5,34 +5,18 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
 /// <summary>
-/// <c>base-sight.txt</c>: which checks were off and on in runs of the base or last good build. Only a check that is off
-/// there too may be off on the candidate. So the change that blinds a check is told once, and no later one is blamed.
+/// Which checks were off and on in runs of the base or last good build. Only a check that is off there too may be off
+/// on the candidate. So the change that blinds a check is told once, and no later one is blamed.
 /// </summary>
 /// <param name="Off">The checks that an unknown format has switched off.</param>
 /// <param name="On">The checks that stayed on under a plan which switched them off on the candidate.</param>
 internal sealed record BaseSight(ImmutableHashSet<string> Off, ImmutableHashSet<string> On) : IStageResult
 {
-    private const string FileName = "base-sight.txt", OffWord = "off", OnWord = "on";
-
     /// <summary>A base that has made no run, and so excuses nothing.</summary>
     public static BaseSight Unasked { get; } = new([], []);
 
     public static IEnumerable<Untested> ListOff(RunVerdict? verdict) =>
         (verdict?.NotTested ?? []).Where(item => item.Reason == UntestedReason.UnknownFormat);
-
-    /// <summary>Returns null if the campaign has no base.</summary>
-    public static BaseSight? Read(string folder)
-    {
-        var lines = LineFile.Read(folder, FileName);
-        var names = lines.SelectMany(line => line.Split(' ').Skip(1), (line, name) => (line.Split(' ')[0], name))
-            .ToLookup(one => one.Item1, one => one.name, StringComparer.Ordinal);
-        return lines.IsEmpty ? null : new([.. names[OffWord]], [.. names[OnWord]]);
-    }
-
-    /// <param name="sight">Null if the campaign has no base.</param>
-    public static void Write(string folder, BaseSight? sight) => LineFile.Write(folder, FileName, sight is null
-        ? []
-        : [string.Join(' ', [OffWord, .. sight.Off]), string.Join(' ', [OnWord, .. sight.On])]);
 
     /// <summary>Describes the checks that are off only on the candidate, and not waived; null for none.</summary>
     /// <param name="runs">The candidate's runs, with their folders.</param>
@@ -71,7 +55,4 @@ internal sealed record BaseSight(ImmutableHashSet<string> Off, ImmutableHashSet<
                 Clause = blinded.Text,
                 Problems = [blinded],
             };
-
-    public IStageResult Merge(IStageResult later) =>
-        new BaseSight(Off.Union(((BaseSight)later).Off), On.Union(((BaseSight)later).On));
 }

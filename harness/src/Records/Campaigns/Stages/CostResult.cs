@@ -15,8 +15,6 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
         _ => null,
     };
 
-    public static void Delete(string folder) => File.Delete(Path.Combine(folder, CostReport.FileName));
-
     public StageReport Describe(CampaignResult result)
     {
         var compared = Cost.Baseline == CostReport.Clear ? "encrypted to cleartext" : "this build to its base";
@@ -40,9 +38,6 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
             ? report with { Problems = report.Problems.Select(item => item with { Notes = [Remedy], Next = next }) }
             : report;
     }
-
-    /// <summary>Keeps the later measurement, since machine load can explain an exceeded budget.</summary>
-    public IStageResult Merge(IStageResult later) => later;
 
     private static ReportItem Rate(CostRatio ratio) => ratio.Status switch
     {

@@ -10,7 +10,7 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
 {
     public StageReport Describe(CampaignResult result)
     {
-        var bugs = FixedBugs.List(Sent, result);
+        var bugs = List(result);
         var (failed, untested) = (bugs.FindAll(bug => bug.Fails), bugs.FindAll(bug => bug.Verdict is null));
         var rest = untested.Count == 0 ? "" : $"; {Name("not tested", untested)}";
         return new("fixed bugs", [.. bugs.Select(Check)])
@@ -22,6 +22,7 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
                 [{ Verdict: Verdict.Invalid }, ..] worst => Name("fixed bugs are back", worst),
                 var worst => Name("tests of fixed bugs have no result", worst),
             },
+            Harm = failed.Find(bug => bug.Verdict == Verdict.Invalid || bug.IsOtherFailure)?.Title,
             Summary = bugs.Count == 0 || failed.Count > 0
                 ? null
                 : $"Fixed bugs: {bugs.Count - untested.Count} tested, and none is back{rest}.",
@@ -29,12 +30,6 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
             Sections = [new("fixed", "Fixed bugs", [.. bugs.Where(bug => !bug.Fails).Select(DescribeOther)])],
             Fields = [("fixed-bugs", bugs.Count == 0 ? null : bugs)],
         };
-    }
-
-    public IStageResult Merge(IStageResult later)
-    {
-        var all = ((FixedBugsResult)later).Sent.Concat(Sent).OrderBy(bug => bug.Verdict != Verdict.Invalid);
-        return new FixedBugsResult([.. all.DistinctBy(bug => bug.Id, StringComparer.Ordinal)]);
     }
 
     /// <summary>The harm of a user's own fixed bug is not stored, and is taken for the worst.</summary>
@@ -49,4 +44,32 @@ internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageRe
 
     private static ReportItem DescribeOther(FixedBug bug) =>
         new(bug.Title, bug.Reason, bug.Verdict is null ? Tone.Plain : Tone.Good);
+
+    /// <summary>
+    /// Returns one result per fixed bug, failures first. A bug seen in any run counts as a regression, even if the base
+    /// build has it.
+    /// </summary>
+    private List<FixedBug> List(CampaignResult result)
+    {
+        var shown =
+            from outcome in result.Outcomes
+            from cause in outcome.Judgement?.Causes ?? []
+            from bug in cause.Unfixed
+            select new FixedBug(bug.Id, $"it showed in {outcome.Run.Id}")
+            {
+                Verdict = Verdict.Invalid,
+                Source = bug.Source,
+                Replay = outcome.Run.Command,
+            };
+        var all = Sent.Select(AddRuns).Concat(shown).OrderByDescending(bug => bug.Verdict);
+        return [.. all.DistinctBy(bug => bug.Id, StringComparer.Ordinal)];
+
+        FixedBug AddRuns(FixedBug bug) => result.Final.Where(run => run.Run.Name == bug.Scenario).ToList() switch
+        {
+            [] => bug,
+            var runs when runs.Exists(run => run.Outcome is { Verdict: Verdict.Valid, Undecided.IsEmpty: true }) =>
+                bug with { Verdict = Verdict.Valid, Reason = $"the scenario {bug.Scenario} passed" },
+            _ => bug with { Reason = $"the scenario {bug.Scenario} did not pass all its checks" },
+        };
+    }
 }

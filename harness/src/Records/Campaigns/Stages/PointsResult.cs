@@ -24,7 +24,4 @@ internal sealed record PointsResult(PointReport Points) : IStageResult
             Fields = [("change", Points.Change), ("crash-sweep", Points.Crashes.IsEmpty ? null : Points.Crashes)],
         };
     }
-
-    public IStageResult Merge(IStageResult later) =>
-        new PointsResult(PointReport.Merge([Points, ((PointsResult)later).Points])!);
 }

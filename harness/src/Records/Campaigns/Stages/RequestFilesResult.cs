@@ -9,11 +9,6 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 /// <summary>The request files that show a campaign's new wrong answers. Each cause's report names its own.</summary>
 internal sealed record RequestFilesResult(ImmutableArray<string> Paths) : IStageResult
 {
-    public static RequestFilesResult? Read(string folder) =>
-        Path.Combine(folder, CauseRequests.Folder) is var own && Directory.Exists(own)
-            ? new([.. Directory.GetFiles(own, "*.txt").Order(StringComparer.Ordinal)])
-            : null;
-
     /// <summary>Returns a cause's file and the command that sends it to the tested build; null for none.</summary>
     public (string Path, string Command)? Find(Cause cause, CampaignResult result)
     {
@@ -25,9 +20,6 @@ internal sealed record RequestFilesResult(ImmutableArray<string> Paths) : IStage
     }
 
     public StageReport Describe(CampaignResult result) => new("requests", []);
-
-    public IStageResult Merge(IStageResult later) =>
-        new RequestFilesResult([.. Paths.UnionBy(((RequestFilesResult)later).Paths, Path.GetFileName)]);
 
     public IStageResult CopyFiles(string folder) =>
         new RequestFilesResult([.. Paths.Select(path => CauseRequests.Copy(path, folder))]);

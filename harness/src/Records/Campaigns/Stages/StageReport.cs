@@ -14,6 +14,9 @@ internal sealed record StageReport(string Name, ImmutableArray<StageCheck> Check
     /// <summary>The stage's part of the campaign headline, or null.</summary>
     public string? Clause { get; init; }
 
+    /// <summary>Names a failure that no approval can accept, or harm that is not ruled out; null for none.</summary>
+    public string? Harm { get; init; }
+
     /// <summary>One line for the report's overview, or null.</summary>
     public string? Summary { get; init; }
 

@@ -133,7 +133,7 @@ internal sealed class CampaignMergeTests : IDisposable
     {
         var folder = new CampaignFolder(Directory.CreateDirectory(_folder.At("campaigns/20261201T000000.000Z")).FullName, IsResumed: true);
         File.WriteAllText(folder.Order, """{"campaign":"gate","known-issues":"4f","node process":"9a","runs":"c1","shard":"1/1","suite":"7e"}""");
-        File.WriteAllText(folder.Journal, """{"id":"random-120s mixed process seed 4","seconds":9.6,"folder":"/gone/random-120s/1","error":null}""" + "\n");
+        File.WriteAllText(folder.RunList, """{"id":"random-120s mixed process seed 4","seconds":9.6,"folder":"/gone/random-120s/1","error":null}""" + "\n");
         File.WriteAllText(folder.Markdown, $"| run | verdict | seconds | why |\n| random-120s mixed process seed 4 | {verdict} | 10 | {why} |\n");
         folder.Close();
 
@@ -281,7 +281,7 @@ internal sealed class CampaignMergeTests : IDisposable
         using (var verdict = File.Create(run.Verdict))
             VerdictFile.Write(outcome.Judgement!, verdict);
         ShardFile.KeepVerdict(folder, run);
-        using (var journal = new Journal<CampaignEntry>(folder.Journal))
+        using (var journal = new Journal<CampaignEntry>(folder.RunList))
             journal.Append(outcome.Entry with { Id = outcome.Run.Id, Folder = run.Root });
         Directory.Delete(run.Root, recursive: true);
         folder.Close();

@@ -289,7 +289,7 @@ internal sealed class CauseSortingTests : IDisposable
         var folder = CampaignFolder.Open(store, shared, DateTimeOffset.UnixEpoch);
         var runs = names.Select(name => CampaignSample.Run(name, seed: (ulong)part.Number)).ToList();
         ShardFile.Write(folder, new("nightly", IsComplete: false, [.. runs]) { AcceptsKnown = true }, part, shared);
-        using var journal = new Journal<CampaignEntry>(folder.Journal);
+        using var journal = new Journal<CampaignEntry>(folder.RunList);
         foreach (var run in runs)
         {
             var stored = new RunStore(store).Create(run.Name, DateTimeOffset.UnixEpoch);

@@ -50,6 +50,9 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
 
     public Advice? Next => NextStep.Choose(result, Problems);
 
+    /// <summary>The next step for a script; null if the campaign has passed.</summary>
+    public NextAction? Action => NextAction.Of(result, Next);
+
     /// <summary>The <see cref="Next"/> step for a reader on another machine.</summary>
     public Advice? PortableNext => Next is { Command: { } command } next
         ? next with { Command = PortableCommand.Format(command, Environment.CurrentDirectory) }

@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -19,6 +21,9 @@ internal static class NextStep
 
         if (result.Verdict == Verdict.Valid)
             return null;
+        if (result.Find<OpenSightings>()?.Items.FirstOrDefault() is { Next: { } unjudged }
+            && result.Find<OverdueStages>() is null)
+            return unjudged;
         if (result.IsFailure)
         {
             return new(

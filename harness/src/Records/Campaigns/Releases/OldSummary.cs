@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Verdicts;
 
-namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Releases;
 
 /// <summary>
 /// Parses the summaries of campaigns older than <c>shard.json</c>. The matched strings are those of old releases and

@@ -5,10 +5,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
-namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Releases;
 
 /// <summary>
 /// Reads a campaign folder written by a release without <c>shard.json</c>. <see cref="OldSummary"/> supplies what its
@@ -18,41 +21,45 @@ internal static class OldShard
 {
     /// <exception cref="JsonException">A file is damaged.</exception>
     /// <exception cref="FormatException">The shard or the id of a run is malformed.</exception>
-    public static StoredShard Read(CampaignFolder folder, ImmutableArray<Fault> faults)
+    public static IEnumerable<JournalRecord> Read(CampaignFolder folder, ImmutableArray<Fault> faults)
     {
         var order = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(folder.Order))!;
         var summary = new OldSummary(folder);
-        ImmutableArray<CampaignOutcome> outcomes = [.. RunLocator.Entries(folder).Select(entry => Outcome(folder, entry, summary, faults))];
-        var runs = outcomes.Select(outcome => outcome.Run).Concat(summary.NotRun.Select(Outline)).DistinctBy(run => run.Id, StringComparer.Ordinal);
+        var ends = JournalFile.Read<CampaignEntry>(folder.RunList)
+            .Select(entry => ReadRun(folder, entry, summary, faults)).ToList();
+        var runs = ends.Select(end => end.Run).Concat(summary.NotRun.Select(Outline))
+            .DistinctBy(run => run.Id, StringComparer.Ordinal);
 
         // Those versions asked only that a complete campaign had all its runs, and it was not over before it had.
-        var campaign = new Campaign(order["campaign"], IsComplete: false, [.. runs]) { Impossible = summary.Impossible };
+        var campaign = new Campaign(order["campaign"], IsComplete: false, [.. runs])
+        {
+            Impossible = summary.Impossible,
+            Tested = SubjectFile.Read(folder),
+        };
         var shard = Shard.TryParse(order["shard"]) ?? throw new FormatException($"{order["shard"]} is not a shard.");
         var shared = order.Where(item => item.Key is not ("campaign" or "shard" or "runs" or "version")).ToDictionary(StringComparer.Ordinal);
-        return new StoredShard(folder, new ShardOrigin(shard, shared), new CampaignResult(campaign, outcomes))
-        {
-            RunsDigest = order.GetValueOrDefault("runs"),
-            Reported = summary.Verdict,
-        };
+        var plan = new JournalRecord.Planned(campaign, new(shard, shared), Path.GetFileName(folder.Root));
+        return [plan with { RunsDigest = order.GetValueOrDefault("runs") }, .. ends];
     }
 
-    private static CampaignOutcome Outcome(CampaignFolder folder, CampaignEntry entry, OldSummary summary, ImmutableArray<Fault> faults)
+    private static JournalRecord.RunEnded ReadRun(
+        CampaignFolder folder, CampaignEntry entry, OldSummary summary, ImmutableArray<Fault> faults)
     {
         var run = Outline(entry.Id);
         if (entry.Folder is not { } recorded)
-            return new CampaignOutcome(run, entry, Judgement: null);
+            return new(run, entry, Verdict: null);
         var plan = new RunFolder(RunLocator.Locate(folder, recorded)).Plan;
         run = run with
         {
             Plan = File.Exists(plan) ? PlanFile.Read(plan, faults) : run.Plan,
             Command = summary.CommandOf(recorded) ?? ReplayCommand.Rollout(plan, subject: null),
         };
-        var outcome = RunLocator.Outcome(folder, run, entry);
+        var end = OldCampaign.ReadRun(folder, run, entry);
         if (summary.RowOf(entry) is not var (verdict, why))
-            return outcome;
-        return outcome.Judgement is null
-            ? outcome with { Judgement = Rebuild(verdict, why) }
-            : outcome with { AcceptsKnown = verdict < outcome.Verdict };
+            return end;
+        return end.Verdict is null
+            ? end with { Verdict = Rebuild(verdict, why) }
+            : end with { AcceptsKnown = verdict < new OutcomePolicy().Decide(end.Verdict).Verdict };
     }
 
     private static RunVerdict Rebuild(Verdict verdict, string why)
