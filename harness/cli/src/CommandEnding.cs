@@ -12,20 +12,37 @@ internal static class CommandEnding
     public static async Task<int> RunAsync(
         ParseResult parsed, InvocationConfiguration configuration, CommandJournal journal, CancellationToken stop)
     {
-        var code = await parsed.InvokeAsync(configuration, stop);
+        int code;
+        try
+        {
+            code = await parsed.InvokeAsync(configuration, stop);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested && !journal.ExpectsHarm)
+        {
+            Print(OpenSightings.Find([journal.Stored]).WithoutExits(), configuration.Error);
+            throw;
+        }
 
         // A campaign's verdict has covered its sightings.
         if (journal.ExpectsHarm || journal.Stored.Plan is not null)
             return code;
         await journal.NameListedAsync([], stop);
-        var open = OpenSightings.Find([journal.Stored]);
-        var output = code == ExitCode.Valid ? configuration.Output : configuration.Error;
-        foreach (var line in open.Items.SelectMany(item => item.ListDetails().Prepend($"Unknown: {item.Text}")))
-            output.WriteLine(PrintableText.Of(line));
-        var isOpen = open.Clause is not null && code == ExitCode.Valid;
-        foreach (var line in isOpen ? open.Items.First().Next!.Lines.Append($"UNKNOWN: {open.Clause}.") : [])
-            output.WriteLine(PrintableText.Of(line));
         journal.Add(new JournalRecord.Ended(IsOver: true, [], []));
-        return isOpen ? ExitCode.Unknown : code;
+        var open = OpenSightings.Find([journal.Stored]);
+        if (open.Clause is null || code != ExitCode.Valid)
+        {
+            Print(open.WithoutExits(), configuration.Error);
+            return code;
+        }
+
+        Print(open, configuration.Output, [.. open.Items.First().Next!.Lines, $"UNKNOWN: {open.Clause}."]);
+        return ExitCode.Unknown;
+    }
+
+    private static void Print(OpenSightings open, TextWriter output, params IEnumerable<string> last)
+    {
+        var lines = open.Items.SelectMany(item => item.ListDetails().Prepend($"Unknown: {item.Text}"));
+        foreach (var line in lines.Concat(last))
+            output.WriteLine(PrintableText.Of(line));
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Commands;
 using Elastickv.Jepsen.Cli.Commands.Help;
@@ -38,7 +39,7 @@ internal static class CommandLine
         using var signals = new Signals();
         using var builds = new NamedBuilds(signals.Abort);
         args = ExpandAliases(args);
-        using var journal = new CommandJournal([.. args]) { Abandon = signals.Abandon };
+        using var journal = new CommandJournal([.. LeaveOutSecrets(args)]) { Abandon = signals.Abandon };
         using var trial = ActiveTrial.BeginCommand(journal);
         var parsed = CreateRoot(faults, signals).Parse(args);
         if (parsed.Errors.Count > 0 || ParseErrorText.FindStrayOption(parsed) is not null)
@@ -162,6 +163,20 @@ internal static class CommandLine
         ProjectOptions.Install(root);
         DetailedHelp.Install(root);
         return root;
+    }
+
+    /// <summary>The journal's command reaches reports. An archive's address may have a password.</summary>
+    private static IEnumerable<string> LeaveOutSecrets(string[] args)
+    {
+        for (var at = 0; at < args.Length; at++)
+        {
+            var parts = args[at].Split(['=', ':'], 2);
+            if (parts[0] is not (MaskedVariables.Option or "--archive"))
+                yield return args[at];
+            else if ((parts.ElementAtOrDefault(1) ?? args.ElementAtOrDefault(++at)) is { } value
+                && parts[0] == MaskedVariables.Option)
+                yield return MaskedVariables.FormatArgument(value);
+        }
     }
 
     private static string[] ExpandAliases(string[] args) => args switch

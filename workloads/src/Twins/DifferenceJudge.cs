@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
@@ -195,11 +196,9 @@ internal sealed class DifferenceJudge
     /// <param name="hasBase">False for a fixed bug, which no base excuses.</param>
     private static TwinReport AddLoss(TwinReport report, TwinDifference loss, int count, bool hasBase)
     {
-        var (reference, theirs) = hasBase && report.Baseline != TwinReport.Clear
-            ? (ComparedWith.Base, new Tally(0, count))
-            : (ComparedWith.None, default(Tally?));
-        var ruling = Rule.Decide(new(loss.Severity, EvidenceThreshold.Loss, new(count, count), theirs));
-        return ExitTable.Decide(ruling, loss.Severity, reference) == Verdict.Invalid
+        var theirs = hasBase && report.Baseline != TwinReport.Clear ? new Tally(0, count) : default(Tally?);
+        var found = new TriedFinding(loss.Severity, EvidenceThreshold.Loss, new(count, count), theirs);
+        return FindingVerdicts.Of(found) == Verdict.Invalid
             ? report with { Differences = report.Differences.Add(loss) }
             : report with
             {

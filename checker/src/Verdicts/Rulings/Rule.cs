@@ -26,7 +26,7 @@ internal static class Rule
             { Base: null } when !found.MustRecur || sightings >= found.Threshold.MinSightings => Ruling.Alike,
             _ when IsProvenWorse(found) => Ruling.Worse,
             _ when theirs.Shown > 0 => SeemsWorse(found) ? Ruling.Undecided : Ruling.Alike,
-            { IsListed: true } or { Elsewhere.Shown: > 0 } when IsRare(ours, found.IsListed) => Ruling.Alike,
+            _ when (found.IsListed || IsAlikeElsewhere(found)) && IsRare(ours, found.IsListed) => Ruling.Alike,
             { Base.Runs: 0 } => Ruling.Undecided,
             _ when sightings > 1 || ours.Runs <= found.Threshold.QuietTrials => Ruling.Undecided,
             _ => found.MustRecur ? Ruling.Absent : Ruling.Once,
@@ -60,6 +60,9 @@ internal static class Rule
     public static bool IsProvenMoreFrequent(TriedFinding found) => found is { Base: { } theirs, Threshold: var test }
         && found.Candidate.Shown >= (theirs.Shown > 0 ? 2 : 1) * test.MinSightings
         && Statistics.Fisher(found.Candidate, theirs) <= test.Significance * (theirs.Shown > 0 ? SharedShare : 1);
+
+    private static bool IsAlikeElsewhere(TriedFinding found) => found.Elsewhere.Shown > 0 && !IsFarMoreDamage(
+        Math.Max(found.First.Findings, found.Candidate.Findings), found.Elsewhere.Findings, isListed: false);
 
     private static bool IsProvenWorse(TriedFinding found) => IsProvenMoreFrequent(found) || (HasMoreDamage(found)
         && Statistics.Separation(found.Candidate.Shown, found.Base!.Value.Shown)

@@ -45,8 +45,7 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
         _ => Ruling.Worse,
     };
 
-    public Verdict Verdict => ExitTable.Decide(
-        Ruling, IsGrave ? Severity.Grave : IsWrongAnswer ? Severity.WrongAnswer : Severity.Outage, ComparedWith.Base);
+    public Verdict Verdict => FindingVerdicts.Of(this);
 
     /// <summary>Whether it is unlisted, worse than a wrong answer, and neither proven nor cleared.</summary>
     [JsonIgnore]

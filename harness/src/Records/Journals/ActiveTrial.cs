@@ -107,6 +107,7 @@ internal sealed class ActiveTrial : IDisposable
         Journal.Add(new JournalRecord.Sighting(
             error.IsCrash ? SightingKind.Crash : SightingKind.Exit, error.Signature, error.ShortText, _name)
         {
+            Trial = _number,
             IsBase = isBase,
             IsUnprovoked = !_tests,
             Folder = _folder,

@@ -74,6 +74,8 @@ internal abstract record JournalRecord
     /// <param name="Place">The name of its trial.</param>
     internal sealed record Sighting(SightingKind Kind, string Key, string Text, string Place) : JournalRecord
     {
+        public int Trial { get; init; }
+
         public bool IsBase { get; init; }
 
         /// <summary>Whether its trial tests nothing, so that no step can have expected it.</summary>

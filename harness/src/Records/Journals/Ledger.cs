@@ -38,7 +38,9 @@ internal static class Ledger
         {
             Runs = [.. campaign.Runs.UnionBy(outcomes.Select(one => one.Run), run => run.Id, StringComparer.Ordinal)],
         };
-        ImmutableArray<IStageResult> stages = [.. StageViews.List(shards), OpenSightings.Find(all)];
+        var replaced = shards.SelectMany(shard => shard.All.Except(shard.Current)).ToHashSet();
+        var sightings = OpenSightings.Find(all.ConvertAll(one => replaced.Contains(one) ? WithoutBase(one) : one));
+        ImmutableArray<IStageResult> stages = [.. StageViews.List(shards), sightings];
         return new(merge is null ? campaign : Apply(merge, campaign), LastGoodResult.Weigh(stages, [.. outcomes]))
         {
             Stages = stages,
@@ -52,6 +54,9 @@ internal static class Ledger
             Rerun = ChooseRerun(shards, merge is null ? null : ListMissing(shards).FirstOrDefault()),
         };
     }
+
+    private static StoredJournal WithoutBase(StoredJournal journal) =>
+        journal with { Records = journal.Records.RemoveAll(one => one is JournalRecord.Sighting { IsBase: true }) };
 
     private static IEnumerable<Shard> ListMissing(List<ShardJournals> shards) =>
         Enumerable.Range(1, shards[0].Shard.Count).Select(number => shards[0].Shard with { Number = number })

@@ -29,19 +29,25 @@ internal sealed record OpenSightings(ImmutableArray<JournalRecord.Sighting> All)
 
     public static OpenSightings Find(IReadOnlyCollection<StoredJournal> journals)
     {
-        var records = journals.SelectMany(journal => journal.Records).ToList();
-        var judged = records.OfType<JournalRecord.TrialEnded>().SelectMany(trial => trial.Judged)
+        var judged = journals.SelectMany(one => one.All<JournalRecord.TrialEnded>()).SelectMany(trial => trial.Judged)
             .ToHashSet(StringComparer.Ordinal);
-        var seen = records.OfType<JournalRecord.Sighting>().ToLookup(one => one.IsBase);
+        var crashes = journals.SelectMany(ListJudged).ToHashSet();
+        var seen = journals.SelectMany(
+            journal => journal.All<JournalRecord.Sighting>(),
+            (journal, one) => (Sighting: one, IsJudged: !one.IsUnprovoked && (one.Kind == SightingKind.Crash
+                ? crashes.Contains((NameTrial(journal, one.Trial, one.Folder), one.Key))
+                : judged.Contains(one.Key)))).ToLookup(one => one.Sighting.IsBase);
 
         // A refusal that a step has demanded of the base does not excuse one that nothing has provoked.
-        var excused = seen[true].Where(one => one.Kind != SightingKind.Exit || !IsJudged(one)).Select(one => one.Key)
-            .Concat(records.OfType<JournalRecord.Listed>().Select(listed => listed.Key));
-        var open = seen[false].Where(one => !IsJudged(one)).OrderBy(one => one.Kind);
+        var excused = seen[true].Where(one => one.Sighting.Kind != SightingKind.Exit || !one.IsJudged)
+            .Select(one => one.Sighting.Key)
+            .Concat(journals.SelectMany(one => one.All<JournalRecord.Listed>(), (_, listed) => listed.Key));
+        var open = seen[false].Where(one => !one.IsJudged).Select(one => one.Sighting).OrderBy(one => one.Kind);
         return new([.. open.ExceptBy(excused, one => one.Key, StringComparer.Ordinal)]);
-
-        bool IsJudged(JournalRecord.Sighting one) => !one.IsUnprovoked && judged.Contains(one.Key);
     }
+
+    /// <summary>Leaves out what a test that ended early may well have expected.</summary>
+    public OpenSightings WithoutExits() => new(All.RemoveAll(one => one.Kind == SightingKind.Exit));
 
     public StageReport Describe(CampaignResult result) =>
         new("sightings", [.. All.Select(one => new StageCheck(one.Key, Verdict.Unknown, Describe(one)))])
@@ -51,6 +57,17 @@ internal sealed record OpenSightings(ImmutableArray<JournalRecord.Sighting> All)
             Problems = Items,
             Fields = [("open-sightings", All.IsEmpty ? null : All)],
         };
+
+    /// <summary>A repeat may judge what a cut test has left. Only a crash must be judged where it happened.</summary>
+    private static IEnumerable<(string Trial, string Key)> ListJudged(StoredJournal journal) =>
+        from end in journal.All<JournalRecord.TrialEnded>()
+        join start in journal.All<JournalRecord.TrialBegan>() on end.Trial equals start.Trial
+        from key in end.Judged
+        select (NameTrial(journal, end.Trial, start.Folder), key);
+
+    /// <summary>A later command may check a run.</summary>
+    private static string NameTrial(StoredJournal journal, int number, string? folder) =>
+        folder is null ? $"{journal.Head.Id} {number}" : RunLocator.Label(folder);
 
     private static string Sign(JournalRecord.Sighting one) =>
         one.Kind == SightingKind.Harm ? "" : $" with the signature \"{Signatures.Join(Cause.NodeDown, one.Key)}\"";

@@ -99,7 +99,9 @@ internal static class StageViews
     private static TwinReport AddHarm(TwinReport report, TwinReport earlier)
     {
         var lost = earlier.Differences.Where(one => !report.Differences.Any(again => again.Cause == one.Cause
-            && (report.Fails(again) ? again.Severity <= one.Severity : again.IsApproved && one.Approval is not null)));
+            && (report.Fails(again)
+                ? again.Severity <= one.Severity
+                : again.IsOld || (again.IsApproved && one.Approval is not null))));
         return report with
         {
             Differences = [.. report.Differences, .. lost.Select(one => one with

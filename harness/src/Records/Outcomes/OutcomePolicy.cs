@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -80,9 +79,7 @@ internal sealed record OutcomePolicy
             _ => found.KnownCauses.Any(Fails) ? OutcomeReason.KnownNotAccepted : null,
         };
 
-    private bool Fails(Cause cause) => ExitTable.Decide(
-        Ruling.Alike, CauseGravity.Of(cause), ComparedWith.None, AcceptsKnown && CauseIdentity.IsCovered(cause))
-        == Verdict.Invalid;
+    private bool Fails(Cause cause) => FindingVerdicts.Of(cause, AcceptsKnown) == Verdict.Invalid;
 
     private OutcomeReason CheckCoverage(
         RunVerdict verdict, RunOutcome found, ComparisonResult comparison, PreventedChecks prevented)

@@ -48,7 +48,8 @@ internal sealed record TwinDifference(
     }
 
     [JsonIgnore]
-    public Ruling Ruling => SharedExit is not null ? Ruling.Alike : IsUnconfirmed ? Ruling.Undecided : Ruling.Worse;
+    public Ruling Ruling =>
+        SharedExit is not null || IsOld ? Ruling.Alike : IsUnconfirmed ? Ruling.Undecided : Ruling.Worse;
 
     /// <inheritdoc cref="ApprovalLine.Subject"/>
     public string? Subject { get; init; }
@@ -109,6 +110,10 @@ internal sealed record TwinDifference(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsApproved { get; init; }
+
+    /// <summary>Whether its reproduction fails in the same way on the last good build.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOld { get; init; }
 
     /// <summary>Whether it has had too few replays to fail. Until it is approved, the result is unknown.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

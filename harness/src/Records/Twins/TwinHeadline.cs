@@ -53,6 +53,7 @@ internal static class TwinHeadline
             { IsOfLife: true } first when bugs > 0 => $"{first.Title}{more}",
             { SharedExit: not null } first => $"both sides have a bug: {first.Title}{more}",
             { } first when bugs > 0 => $"{subject} changes answers: {first.Title}{more}",
+            { IsOld: true } first => $"{TwinReport.OldBug}: {first.Title}{more}",
             { } first when report.IsOpen(first) =>
                 $"{subject} changes answers, which no model shows to be wrong: {first.Title}{more}",
             _ when all.Find(one => one.IsApproved) is { } approved =>

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -23,6 +24,7 @@ namespace Elastickv.Jepsen.Harness.Records.Twins;
 internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 {
     public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
+    public const string OldBug = "old bug, newly seen";
 
     private const string ReproPrefix = "twins-repro-";
     private const int MaxExamples = 8;
@@ -251,10 +253,16 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>Checks whether a difference is neither approved nor passes for a reason of its own.</summary>
     public bool IsOpen(TwinDifference difference) => difference.Ruling == Ruling.Worse && !IsExcused(difference);
 
+    public bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)
+        && (difference is { IsApproved: true } or { Fixes: not null } or { Excuse: not null }
+            || (Baseline != Clear
+                && difference is { Direction: Direction.Safer or Direction.New } or { ConfirmedBy: not null }));
+
     public string Label(TwinDifference difference) => difference switch
     {
         { Returns: { } id } => $"{id} is back",
         _ when Fails(difference) => difference.IsForReview && Baseline != Clear ? ReportItem.Review : "failed",
+        { IsOld: true } => OldBug,
         { Fixes: { } id } => $"fixes {id}",
         { IsApproved: true } => "approved",
         { ConfirmedBy: not null } => "corrected",
@@ -290,16 +298,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     private static string FormatTitle(ReportItem item) => $"{item.Label.ToUpperInvariant()} {item.Text}";
 
-    private Verdict Decide(TwinDifference difference) => ExitTable.Decide(
-        difference.Ruling,
-        difference.Severity,
-        AllowsSharedExits ? ComparedWith.Base : ComparedWith.None,
-        isExcused: IsExcused(difference) || (AllowsChanges && difference.Wrong is null));
-
-    private bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)
-        && (difference is { IsApproved: true } or { Fixes: not null } or { Excuse: not null }
-            || (Baseline != Clear
-                && difference is { Direction: Direction.Safer or Direction.New } or { ConfirmedBy: not null }));
+    private Verdict Decide(TwinDifference difference) => FindingVerdicts.Of(difference, this);
 
     private IEnumerable<string> FormatAll() => new TwinItems(this).List()
         .SelectMany(item => ItemText.FormatWhole(FormatTitle(item), item).Prepend(""))

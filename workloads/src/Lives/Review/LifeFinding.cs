@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
@@ -49,7 +50,5 @@ internal sealed record LifeFinding(LifeChange Change, TriedFinding Trials)
         _ => false,
     };
 
-    private Verdict Decide(bool isExcused) => ExitTable.Decide(
-        Ruling, Trials.Severity, Trials.Base is null ? ComparedWith.None : ComparedWith.Base,
-        Trials.IsListed, isExcused);
+    private Verdict Decide(bool isExcused) => FindingVerdicts.Of(Trials, isExcused);
 }

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -59,6 +60,12 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
                 ? kept
                 : await CompareAsync(context);
         context.Journal.Add(new JournalRecord.Answered(IsLives, report));
+        if (context.Order.LastGood is { } lastGood && request.Base is null && report.Verdict == Verdict.Invalid)
+        {
+            report = await new OldDifferences(context.Order, lastGood, context.Queue).MarkAsync(report, context.Stop);
+            context.Journal.Add(new JournalRecord.Answered(IsLives, report));
+        }
+
         if (context.HasFailedFast && report is { Verdict: Verdict.Unknown, HasUnconfirmed: false })
         {
             // A run beside it has failed, so the missing result needs no attention.
@@ -117,7 +124,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         {
             var own = report with { Differences = report.Differences.RemoveAll(one => one.Cause != failure.Cause) };
             context.Journal.Add(new JournalRecord.Answered(IsLives, own) { IsAddition = true });
-            if (EndsSearch(report, order))
+            if (EndsSearch(report, order) && (order.LastGood is null || failure.Severity == Severity.Grave))
                 drawing.CancelAfter(failure.IsProvisional ? DrawingLimit : TimeSpan.Zero);
         }
     }

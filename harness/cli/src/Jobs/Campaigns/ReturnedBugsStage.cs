@@ -62,9 +62,8 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
     }
 
     /// <summary>A bug that the earlier build has shown even once has not come back.</summary>
-    public static Verdict Decide(TriedFinding found) => found.Base is { Shown: > 0 }
-        ? Verdict.Valid
-        : ExitTable.Decide(Rule.Decide(found), found.Severity, ComparedWith.Base, isListed: true);
+    public static Verdict Decide(TriedFinding found) =>
+        found.Base is { Shown: > 0 } ? Verdict.Valid : FindingVerdicts.Of(found);
 
     /// <summary>The runs confirm further bugs, so they come first.</summary>
     public bool MayStartBeside(ICampaignStage earlier) =>

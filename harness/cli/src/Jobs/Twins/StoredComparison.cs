@@ -84,7 +84,7 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
     public TwinReport DecideAlone()
     {
         var report = Decide();
-        return OpenSightings.Find(JournalFiles.Read(Place, FaultCatalogue.All)).Clause is { } open
+        return OpenSightings.Find(JournalFiles.Read(report.Folder!, FaultCatalogue.All)).Clause is { } open
             ? report with { Doubts = report.Doubts.Add(open), HasOpenHarm = true }
             : report;
     }
@@ -95,11 +95,12 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
         var isWhole = !lives.Doubts.Contains(LifeLog.Interrupted, StringComparer.Ordinal);
         var kept = stored.Differences.Where(one =>
             !one.IsOfLife || (!isWhole && !lives.Differences.Any(again => again.Cause == one.Cause)));
+        var old = stored.Differences.Where(one => one.IsOld).Select(one => one.Cause).ToList();
         var doubts = Renew(stored.Doubts, lives.Doubts);
         return stored with
         {
             Protocols = [.. stored.Protocols.UnionBy(lives.Protocols, one => one.Name, StringComparer.Ordinal)],
-            Differences = [.. lives.Differences, .. kept],
+            Differences = [.. lives.Differences.Select(one => one with { IsOld = old.Contains(one.Cause) }), .. kept],
             Doubts = doubts,
             HasUnconfirmed = lives.HasUnconfirmed || (stored.HasUnconfirmed && doubts.Length > lives.Doubts.Length),
             HasOpenHarm = lives.HasOpenHarm || (stored.HasOpenHarm && doubts.Length > lives.Doubts.Length),
@@ -108,10 +109,10 @@ internal sealed record StoredComparison(string Place, TwinReport? Stored, TwinRe
             ExpiredExamples = [.. lives.ExpiredExamples.Union(stored.ExpiredExamples, StringComparer.Ordinal)],
         };
 
-        ImmutableArray<string> Renew(ImmutableArray<string> old, ImmutableArray<string> now) =>
+        ImmutableArray<string> Renew(ImmutableArray<string> before, ImmutableArray<string> now) =>
         [
             .. now.Union(
-                old.Where(line => !isWhole || !line.StartsWith(LifeChange.Label(""), StringComparison.Ordinal)),
+                before.Where(line => !isWhole || !line.StartsWith(LifeChange.Label(""), StringComparison.Ordinal)),
                 StringComparer.Ordinal),
         ];
     }

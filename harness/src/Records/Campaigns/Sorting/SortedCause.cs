@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 internal sealed record SortedCause(Ruling Ruling, Severity Severity, string LastGood, ImmutableArray<Retrial> Trials)
 {
     /// <summary>The best verdict that the campaign can have with this cause.</summary>
-    public Verdict Verdict => ExitTable.Decide(Ruling, Severity, ComparedWith.LastGood);
+    public Verdict Verdict => FindingVerdicts.Of(this);
 
     public CauseClass Class => (Verdict, Ruling) switch
     {

@@ -27,7 +27,10 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
             Problems = Twins.Verdict == Verdict.Unknown
                 ? [ReportItem.Problem(Verdict.Unknown, text)]
-                : items[true].Select(item => item with { Next = Advise(item) }),
+                : items[true].Select(item => item with { Next = Advise(item) }).Concat(
+                    from item in items[false]
+                    where item.Label == TwinReport.OldBug
+                    select item with { Label = CampaignProblems.Warning, Text = $"[{item.Label}] {item.Text}" }),
             Sections = TwinSections.List(Twins, items[false], names.Title, lead),
             Fields = [(names.Suite, Twins)],
         };
