@@ -15,6 +15,8 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     private byte[]? _sidecar;
     private bool _isSidecarShared;
     private int _starts;
+    private Func<Action<NodeExit>>? _started;
+    private Action<NodeExit>? _reaped;
 
     public string Id => id;
 
@@ -62,16 +64,17 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     public Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         Calls.Add("start");
+        _reaped = _started?.Invoke();
         if ((FirstStartFails ?? RefusesItsSidecar) is { } reason)
         {
-            LastExit = new NodeExit(1, false, reason);
+            Exit(new NodeExit(1, false, reason));
             return Task.FromResult(new NodeStart(false, LastExit));
         }
 
         var isIntact = _applied is null || (_sidecar is not null && IsSameJson(_sidecar, _applied) && !_isSidecarShared);
         if (!isIntact && !IgnoresSidecar)
         {
-            LastExit = new NodeExit(1, false, "raft_applied_index is behind");
+            Exit(new NodeExit(1, false, "raft_applied_index is behind"));
             return Task.FromResult(new NodeStart(false, LastExit));
         }
 
@@ -126,7 +129,17 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     public void Die(string lastLine, long? endedAt = null)
     {
         State = NodeState.Stopped;
-        LastExit = new NodeExit(1, false, lastLine) { EndedAt = endedAt };
+        Exit(new NodeExit(1, false, lastLine) { EndedAt = endedAt });
+    }
+
+    public void OnStart(Func<Action<NodeExit>> started) => _started = started;
+
+    /// <summary>Reports how its process has ended.</summary>
+    public void Exit(NodeExit exit)
+    {
+        LastExit = exit;
+        _reaped?.Invoke(exit);
+        _reaped = null;
     }
 
     public Task KillAsync(CancellationToken cancellationToken) => End("kill");
@@ -236,7 +249,7 @@ internal sealed class MemoryNode(MemoryCluster cluster, string id) : INode
     {
         Calls.Add(call);
         if (State != NodeState.Stopped)
-            LastExit = new NodeExit(137, true, null);
+            Exit(new NodeExit(137, true, null));
         State = NodeState.Stopped;
         return Task.CompletedTask;
     }

@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Tests.Oracles;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Lives.Review;
@@ -140,11 +143,23 @@ internal sealed class SpliceAndSwapTests
     {
         var approved = new ApprovedChanges("file", "").Update(Judge(trials, Shipped), addsLooser: true);
         var report = Judge(trials, Shipped, approved);
-        var retry = new AnswersResult(report with { Differences = [], Doubts = [] });
+        var retry = report with { Differences = [], Doubts = [] };
         return report.Verdict == Verdict.Valid ? "judge, after approve"
             : (report with { AllowsChanges = true }).Verdict == Verdict.Valid ? "judge without --same-answers"
-            : ((AnswersResult)new AnswersResult(report).Merge(retry)).Twins.Verdict == Verdict.Valid ? "merge"
+            : Merge(report, retry) == Verdict.Valid ? "merge"
             : !proof.Gone.IsEmpty && Judge(trials, proof, approved).Verdict == Verdict.Valid ? "proof"
             : null;
+    }
+
+    /// <summary>Returns the verdict of the answers of a shard that was run several times.</summary>
+    private static Verdict Merge(params TwinReport[] attempts)
+    {
+        var origin = new ShardOrigin(Shard.Whole, new Dictionary<string, string>(StringComparer.Ordinal));
+        var journals = attempts.Select((report, number) => new StoredJournal("", []).With(
+            new JournalRecord.Began(JournalFiles.CurrentVersion, $"{number}", []),
+            new JournalRecord.Planned(new("pull-request", IsComplete: false, []), origin, $"{number}"),
+            new JournalRecord.Answered(IsLives: false, report),
+            new JournalRecord.Ended(IsOver: true, [], [])));
+        return Ledger.Decide(journals).Find<AnswersResult>()!.Twins.Verdict;
     }
 }

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -81,6 +82,6 @@ internal sealed class CampaignCostTests
         var run = CampaignSample.Run("random");
         var campaign = new Campaign("gate", IsComplete: false, [run]);
         return new CampaignResult(campaign, [CampaignSample.Outcome(run, Verdict.Valid)])
-            .WithComparisons(new CampaignFolder(folder.Path, IsResumed: false));
+            .WithStagesOf(folder.Path);
     }
 }

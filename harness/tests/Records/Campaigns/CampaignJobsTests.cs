@@ -2,10 +2,12 @@ using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -114,7 +116,8 @@ internal sealed class CampaignJobsTests : IDisposable, ICampaignObserver
             "gate",
             IsComplete: true,
             [CampaignSample.Run("c", 10), CampaignSample.Run("a", 30), CampaignSample.Run("b", 20)]);
-        using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
+        using var own = new CommandJournal([]);
+        using var journal = new CampaignJournal(new(_folder.Path, IsResumed: false), own, PlanSample.Faults);
         var runner = new CampaignRunner(CarryOutAsync, journal, this, _queue) { Jobs = 2, FailsEarly = failsEarly };
         return await runner.RunAsync(campaign, Timeout.InfiniteTimeSpan, stop);
     }

@@ -2,10 +2,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
+using Elastickv.Jepsen.Harness.Tests.Plans;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -62,7 +64,8 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     {
         Answer("a", () => throw new DeadlineException("given up while waiting for the step bootstrap"));
         var night = new Campaign("nightly", IsComplete: false, [CampaignSample.Run("a", 30), CampaignSample.Run("b")]);
-        using (var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl")))
+        using (var own = new CommandJournal([]))
+        using (var journal = new CampaignJournal(new(_folder.Path, IsResumed: false), own, PlanSample.Faults))
         {
             var runner = new CampaignRunner(CarryOutAsync, journal, this, _queue);
             await runner.RunAsync(night, Timeout.InfiniteTimeSpan, CancellationToken.None);
@@ -268,7 +271,8 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     {
         Answer("a", () => CampaignSample.Judgement(Verdict.Unknown));
         var campaign = new Campaign("gate", IsComplete: true, [CampaignSample.Run("a", 30), CampaignSample.Run("b")]);
-        using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
+        using var own = new CommandJournal([]);
+        using var journal = new CampaignJournal(new(_folder.Path, IsResumed: false), own, PlanSample.Faults);
 
         await new CampaignRunner(CarryOutAsync, journal, this, _queue) { Retries = () => retries }
             .RunAsync(campaign, Timeout.InfiniteTimeSpan, CancellationToken.None);
@@ -295,7 +299,8 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
 
     private async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {
-        using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
+        using var own = new CommandJournal([]);
+        using var journal = new CampaignJournal(new(_folder.Path, IsResumed: false), own, PlanSample.Faults);
         return await new CampaignRunner(CarryOutAsync, journal, this, _queue).RunAsync(campaign, budget, stop);
     }
 

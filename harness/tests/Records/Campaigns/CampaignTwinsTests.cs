@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 
@@ -26,7 +27,7 @@ internal sealed class CampaignTwinsTests
         var campaign = new Campaign("gate", IsComplete: false, [run]);
 
         var result = new CampaignResult(campaign, [CampaignSample.Outcome(run, Verdict.Valid)])
-            .WithComparisons(new CampaignFolder(folder.Path, IsResumed: false));
+            .WithStagesOf(folder.Path);
 
         Assert.That(result.Verdict, Is.EqualTo(verdict));
         Assert.That(CampaignSummary.Of(result).Contains("GET k", StringComparison.Ordinal), Is.EqualTo(differs));

@@ -1,8 +1,11 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Pruning;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 using Elastickv.Jepsen.Harness.Tests.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Pruning;
@@ -89,7 +92,8 @@ internal sealed class StorePrunerTests : IDisposable
         var campaign = CampaignFolder.Open(Root, new Dictionary<string, string>(), _now);
         using (var journal = new Journal<CampaignEntry>(campaign.RunList))
             journal.Append(new CampaignEntry("a", 1, Add(1).Root, Error: null));
-        new RunUnderWay(campaign).Begin("b", Add(2));
+        var begun = new JournalRecord.RunBegan(CampaignSample.Run("b"), Add(2).Root);
+        JournalSample.Store(campaign, JournalSample.Begin().With(begun));
 
         Assert.That(Prune(Everything), Is.Empty);
         campaign.Close();

@@ -55,7 +55,7 @@ internal static class StoreSample
     public static Journal<CampaignEntry> OpenCampaign(string folder, int runs)
     {
         var order = new Dictionary<string, string> { ["campaign"] = "gate", ["shard"] = "2/4" };
-        var journal = new Journal<CampaignEntry>(CampaignFolder.Open(folder, order, ArchiveSample.Start).Journal);
+        var journal = new Journal<CampaignEntry>(CampaignFolder.Open(folder, order, ArchiveSample.Start).RunList);
         foreach (var run in new RunStore(folder).Runs.Take(runs))
             journal.Append(new CampaignEntry("wiped-sidecar registers process seed 1", 12.5, run.Root, Error: null));
         return journal;

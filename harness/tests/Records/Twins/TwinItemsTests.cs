@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Twins;
 
@@ -38,7 +39,7 @@ internal sealed class TwinItemsTests
         LifeSample.Create(hasBase: false).WriteReproductions(home).Write(home);
         var run = CampaignSample.Run("random");
         var result = new CampaignResult(new("pull-request", false, [run]), [CampaignSample.Outcome(run, Verdict.Valid)])
-            .WithComparisons(new CampaignFolder(folder.Path, IsResumed: false));
+            .WithStagesOf(folder.Path);
         using var junit = new MemoryStream();
         JUnitReport.Write(result, junit);
         junit.Position = 0;
@@ -69,7 +70,7 @@ internal sealed class TwinItemsTests
             Judgement = CampaignSample.Judgement(Verdict.Invalid, "seen in the run", mechanism),
         };
         var result = new CampaignResult(new("pull-request", false, [run]), [outcome])
-            .WithComparisons(new CampaignFolder(folder.Path, IsResumed: false));
+            .WithStagesOf(folder.Path);
         using var junit = new MemoryStream();
         JUnitReport.Write(result, junit);
         string[] reports =
@@ -142,7 +143,7 @@ internal sealed class TwinItemsTests
         var linked = Get with { ReproductionFile = "twins-repro-2.txt" };
         Report(Set with { ReproductionFile = "/ci/twins-repro-1.txt" }, linked).Write(shard.FullName);
 
-        var copied = (AnswersResult)AnswersResult.Read(shard.FullName)!.CopyFiles(merged.FullName);
+        var copied = (AnswersResult)new AnswersResult(TwinReport.Read(shard.FullName)!).CopyFiles(merged.FullName);
 
         Assert.That(merged.GetFiles().Select(file => file.Name), Is.EquivalentTo(["twins-repro-1.txt", "twins.json"]));
         Assert.That(new TwinItems(copied.Twins).List()[0].Command, Does.EndWith(folder.At("b/twins-repro-1.txt")));

@@ -1,14 +1,17 @@
 using System.Collections.Immutable;
 using System.Text;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests.Plans;
 using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Merging;
 
@@ -38,7 +41,7 @@ internal sealed class CampaignMergeTests : IDisposable
     {
         Store("1/2", CampaignSample.Outcome(CampaignSample.Run("a"), found));
 
-        var result = CampaignMerge.Read([_folder.Path, _folder.At("never-uploaded")], PlanSample.Faults);
+        var result = JournalSample.Merge(_folder.Path, _folder.At("never-uploaded"));
 
         using var junit = new MemoryStream();
         JUnitReport.Write(result, junit);
@@ -62,8 +65,9 @@ internal sealed class CampaignMergeTests : IDisposable
     public Verdict A_check_may_be_off_if_any_shard_saw_it_off_on_the_base(string offOnBase)
     {
         var blind = Valid("a") with { Judgement = BaseSightTests.CreateBlind("rows:store") };
-        BaseSight.Write(Store("1/2", blind, isGate: false).Root, BaseSight.Unasked);
-        BaseSight.Write(Store("2/2", Valid("b"), isGate: false).Root, new([offOnBase], []));
+        Store("1/2", blind, isGate: false, end: [new JournalRecord.Surveyed(BaseSight.Unasked), JournalSample.End]);
+        var sight = new JournalRecord.Surveyed(new([offOnBase], []));
+        Store("2/2", Valid("b"), isGate: false, end: [sight, JournalSample.End]);
 
         return Merge().Verdict;
     }
@@ -72,18 +76,41 @@ internal sealed class CampaignMergeTests : IDisposable
     public void An_unfinished_shard_makes_it_unknown()
     {
         Store("1/2", Valid("a"));
-        File.Delete(Path.Combine(Store("2/2", Valid("b")).Root, "over"));
+        Store("2/2", Valid("b"), end: []);
 
         Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
         Assert.That(Merge().Incomplete, Is.EqualTo(["shard 2/2 did not finish"]));
     }
 
     [Test]
-    public void A_run_whose_verdict_is_lost_is_undecided()
+    public void A_deleted_run_keeps_its_verdict([Values(Verdict.Valid, Verdict.Invalid)] Verdict verdict)
     {
-        Directory.Delete(Path.Combine(Store("1/1", Valid("a")).Root, "verdicts"), recursive: true);
+        Store("1/1", CampaignSample.Outcome(CampaignSample.Run("a"), verdict));
 
-        Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(Merge().Verdict, Is.EqualTo(verdict));
+    }
+
+    [TestCase(Verdict.Valid, Verdict.Unknown)]
+    [TestCase(Verdict.Invalid, Verdict.Invalid)]
+    public void A_release_that_has_lost_a_verdict_is_undecided_unless_it_failed(Verdict found, Verdict left)
+    {
+        var folder = StoreRelease(CampaignSample.Outcome(CampaignSample.Run("a"), found));
+        var whole = Merge();
+        AtomicFile.Write(folder.Verdict, file => CampaignVerdictFile.Write(whole, file));
+
+        Directory.Delete(Path.Combine(folder.Root, "verdicts"), recursive: true);
+
+        Assert.That((whole.Verdict, Merge().Verdict), Is.EqualTo((found, left)));
+    }
+
+    [Test]
+    public void A_folder_that_has_lost_its_journal_does_not_pass_as_one_of_a_release()
+    {
+        var folder = StoreRelease(Valid("a"), hasJournal: true);
+
+        var journals = ShardSearch.Read(folder.Root, PlanSample.Faults);
+
+        Assert.That(Ledger.Decide(journals).Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
     [Test]
@@ -105,11 +132,12 @@ internal sealed class CampaignMergeTests : IDisposable
         Assert.That(Merge, Throws.TypeOf<StoreException>().With.Message.Contains(reason));
     }
 
-    [Test]
-    public void A_damaged_shard_is_refused_with_its_folder()
+    [TestCase("shard.json")]
+    [TestCase("journal-1.jsonl")]
+    public void A_damaged_shard_is_refused_with_its_folder(string name)
     {
-        var folder = Store("1/1", Valid("a"));
-        File.WriteAllText(ShardFile.PathIn(folder), """{"version": 1""");
+        var folder = StoreRelease(Valid("a"));
+        File.WriteAllText(Path.Combine(folder.Root, name), "{\"version\": 1\n");
 
         Assert.That(Merge, Throws.TypeOf<StoreException>().With.Message.Contains(folder.Root));
     }
@@ -133,7 +161,8 @@ internal sealed class CampaignMergeTests : IDisposable
     {
         var folder = new CampaignFolder(Directory.CreateDirectory(_folder.At("campaigns/20261201T000000.000Z")).FullName, IsResumed: true);
         File.WriteAllText(folder.Order, """{"campaign":"gate","known-issues":"4f","node process":"9a","runs":"c1","shard":"1/1","suite":"7e"}""");
-        File.WriteAllText(folder.RunList, """{"id":"random-120s mixed process seed 4","seconds":9.6,"folder":"/gone/random-120s/1","error":null}""" + "\n");
+        var entry = """{"id":"random-120s mixed process seed 4","seconds":9.6,"folder":"/gone/random-120s/1",""";
+        File.WriteAllText(folder.RunList, entry + "\"error\":null}\n");
         File.WriteAllText(folder.Markdown, $"| run | verdict | seconds | why |\n| random-120s mixed process seed 4 | {verdict} | 10 | {why} |\n");
         folder.Close();
 
@@ -222,7 +251,7 @@ internal sealed class CampaignMergeTests : IDisposable
             NeedsEveryRun = true,
         };
 
-        ShardFile.Write(Store("1/1", Valid("a")), campaign, Shard.Whole, ImmutableDictionary<string, string>.Empty);
+        Store("1/1", Valid("a"), campaign: campaign);
 
         Assert.That(Merge().Verdict, Is.EqualTo(Verdict.Unknown));
     }
@@ -238,8 +267,7 @@ internal sealed class CampaignMergeTests : IDisposable
                 KnownIssues = [new("U-1", "link"), new("U-2", "link"), new("U-3", "link")],
                 Unconfirmed = [$"U-{shard.Number}", "U-3"],
             };
-            var folder = Store($"{shard}", Valid("race") with { Run = run });
-            ShardFile.Write(folder, campaign, shard, ImmutableDictionary<string, string>.Empty);
+            Store($"{shard}", Valid("race") with { Run = run }, campaign: campaign);
         }
 
         Assert.That(Merge().Campaign.Unconfirmed, Is.EqualTo(["U-3"]));
@@ -266,25 +294,49 @@ internal sealed class CampaignMergeTests : IDisposable
         Judgement = new RunVerdict([outcome.Judgement!.Results[0] with { NotTested = [new(UntestedReason.NotReached, fault, "no exit")] }]),
     };
 
-    private CampaignResult Merge() => CampaignMerge.Read([_folder.Path], PlanSample.Faults);
+    private CampaignResult Merge() => JournalSample.Merge(_folder.Path);
 
-    /// <summary>Stores a finished shard of one run, and removes the run's folder.</summary>
+    /// <summary>Stores a shard of one run, without the run's folder.</summary>
     private CampaignFolder Store(
-        string shard, CampaignOutcome outcome, string build = "x", string? waiver = null, bool isGate = true)
+        string shard,
+        CampaignOutcome outcome,
+        string build = "x",
+        string? waiver = null,
+        bool isGate = true,
+        Campaign? campaign = null,
+        JournalRecord[]? end = null)
+    {
+        var (folder, run) = Open(outcome);
+        campaign ??= new Campaign("gate", isGate, [outcome.Run]) { Waivers = Waivers.Parse([waiver ?? ""]) };
+        var journal = JournalSample.Begin(campaign, shard, build).With(run);
+        JournalSample.Store(folder, journal.With(end ?? [JournalSample.End]));
+        return folder;
+    }
+
+    /// <summary>Stores the files that a release without a journal wrote.</summary>
+    private CampaignFolder StoreRelease(CampaignOutcome outcome, bool hasJournal = false)
+    {
+        var (folder, run) = Open(outcome);
+        CampaignViews.WritePlan(folder, JournalSample.Begin(new("gate", IsComplete: true, [outcome.Run])).Plan!);
+        var path = Path.Combine(folder.Root, CampaignViews.Plan);
+        var plan = JsonNode.Parse(File.ReadAllText(path))!.AsObject();
+        if (!hasJournal)
+            plan.Remove(CampaignViews.HasJournal);
+        File.WriteAllText(path, plan.ToJsonString());
+        CampaignViews.WriteVerdict(folder, run);
+        using var list = new Journal<CampaignEntry>(folder.RunList);
+        list.Append(run.Entry);
+        return folder;
+    }
+
+    private (CampaignFolder Folder, JournalRecord.RunEnded Run) Open(CampaignOutcome outcome)
     {
         var (store, time) = (_folder.At($"artifact-{++_stores}/store"), DateTimeOffset.UnixEpoch.AddHours(_stores));
-        var shared = new Dictionary<string, string>(StringComparer.Ordinal) { ["node build"] = build };
-        var folder = CampaignFolder.Open(store, shared, time);
-        var campaign = new Campaign("gate", isGate, [outcome.Run]) { Waivers = Waivers.Parse([waiver ?? ""]) };
-        ShardFile.Write(folder, campaign, Shard.TryParse(shard)!, shared);
+        var folder = CampaignFolder.Open(store, ImmutableDictionary<string, string>.Empty, time);
         var run = new RunStore(store).Create(outcome.Run.Name, time);
-        using (var verdict = File.Create(run.Verdict))
-            VerdictFile.Write(outcome.Judgement!, verdict);
-        ShardFile.KeepVerdict(folder, run);
-        using (var journal = new Journal<CampaignEntry>(folder.RunList))
-            journal.Append(outcome.Entry with { Id = outcome.Run.Id, Folder = run.Root });
         Directory.Delete(run.Root, recursive: true);
         folder.Close();
-        return folder;
+        var entry = outcome.Entry with { Id = outcome.Run.Id, Folder = run.Root };
+        return (folder, new(outcome.Run, entry, outcome.Judgement));
     }
 }

@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Promises;
 
@@ -196,9 +197,9 @@ internal sealed class PromiseRowTests
             RequiredPromises = ["nonces-unique"],
             KnownIssues = [new("X", "") { Signature = ["nonce-reused"] }],
         };
-        ShardFile.Write(CampaignFolder.Open(store.Path, nothing, default), campaign, Shard.Whole, nothing);
+        JournalSample.Store(CampaignFolder.Open(store.Path, nothing, default), JournalSample.Begin(campaign));
 
-        Assert.That(PromiseRow.ListUnmet(CampaignMerge.Read([store.Path], [])).Single().Issues, Is.EqualTo(["X"]));
+        Assert.That(PromiseRow.ListUnmet(JournalSample.Merge(store.Path)).Single().Issues, Is.EqualTo(["X"]));
     }
 
     [Test]

@@ -8,9 +8,11 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Plans;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Sorting;
 
@@ -122,7 +124,7 @@ internal sealed class CauseSortingTests : IDisposable
     [Test]
     public void Without_a_last_good_build_a_new_cause_fails()
     {
-        LastGoodResult.Delete(Store("1/1", ["nan-score"], (Nan, OnBoth)).Root);
+        StoreUnsorted("1/1", ["nan-score"]);
 
         Assert.That(CampaignHeadline.Of(Merge()), Does.StartWith("INVALID: 1 new finding;"));
     }
@@ -220,12 +222,11 @@ internal sealed class CauseSortingTests : IDisposable
     {
         var earlier = status switch { CauseStatus.New => 0, CauseStatus.Shared => 6, _ => 1 };
         var folder = Store("1/1", ["nan-score"], (Nan, Compare(status, (6, 6), (earlier, 6))));
-        OpenRuns.Of(Merge()).Write(folder.Root);
         var baseline = BaselineFile.Read(folder.Root, PlanSample.Faults);
         var other = CampaignSample.Outcome(CampaignSample.Run("other"), Verdict.Valid);
         var campaign = new Campaign("nightly", IsComplete: false, [.. baseline.Open.Runs, other.Run]);
 
-        var skipped = new CampaignResult(campaign, [other]) { Baseline = baseline };
+        var skipped = new CampaignResult(campaign, [other]) { Baseline = baseline, Carried = baseline.Open };
         var repeated = new CampaignResult(
             campaign, [other, .. baseline.Open.Runs.Select(run => CampaignSample.Outcome(run, Verdict.Valid))]);
 
@@ -237,7 +238,7 @@ internal sealed class CauseSortingTests : IDisposable
     [Test]
     public void A_night_that_failed_before_its_sorting_is_remembered_too()
     {
-        LastGoodResult.Delete(Store("1/1", ["nan-score"]).Root);
+        StoreUnsorted("1/1", ["nan-score"]);
 
         Assert.That(OpenRuns.Of(Merge()).Runs.Select(run => run.Name), Is.EqualTo(["nan-score"]));
     }
@@ -251,9 +252,8 @@ internal sealed class CauseSortingTests : IDisposable
         {
             Differences = [new("lives: a nonce is used twice", [], "", "", "") { Direction = Direction.Broken }],
         };
-        var folder = Directory.CreateDirectory(_folder.Path).FullName;
-        OpenRuns.Of(passed with { Stages = [new LivesResult(new(lives))] }).Write(folder);
-        var next = passed with { Baseline = new("", []) { Open = OpenRuns.Read([folder], PlanSample.Faults) } };
+        var open = OpenRuns.Of(passed with { Stages = [new LivesResult(new(lives))] });
+        var next = JournalSample.Decide(JournalSample.Pass(new JournalRecord.Carried(open)));
 
         Assert.That(OpenRuns.Of(next with { Incomplete = ["it was interrupted"] }).Seed, Is.EqualTo(77));
         Assert.That(OpenRuns.Of(next).Seed, Is.Null);
@@ -280,25 +280,30 @@ internal sealed class CauseSortingTests : IDisposable
         return VerdictFile.Read(file, path);
     }
 
-    private CampaignResult Merge() => CampaignMerge.Read([_folder.Path], PlanSample.Faults);
+    private CampaignResult Merge() => JournalSample.Merge(_folder.Path);
 
     private CampaignFolder Store(string shard, string[] names, params (string Cause, ComparedCause Result)[] trials)
+    {
+        var results = trials.Select(one => new Retrial(one.Cause, RetrialKind.Repeats, one.Result));
+        return StoreUnsorted(shard, names, new JournalRecord.Sorted(new("d9a031d", [.. results])));
+    }
+
+    private CampaignFolder StoreUnsorted(string shard, string[] names, params JournalRecord[] more)
     {
         var (part, shared) = (Shard.TryParse(shard)!, new Dictionary<string, string>(StringComparer.Ordinal));
         var store = _folder.At($"shard-{part.Number}");
         var folder = CampaignFolder.Open(store, shared, DateTimeOffset.UnixEpoch);
         var runs = names.Select(name => CampaignSample.Run(name, seed: (ulong)part.Number)).ToList();
-        ShardFile.Write(folder, new("nightly", IsComplete: false, [.. runs]) { AcceptsKnown = true }, part, shared);
-        using var journal = new Journal<CampaignEntry>(folder.RunList);
+        var journal = JournalSample.Begin(new("nightly", IsComplete: false, [.. runs]) { AcceptsKnown = true }, shard);
         foreach (var run in runs)
         {
             var stored = new RunStore(store).Create(run.Name, DateTimeOffset.UnixEpoch);
             AtomicFile.Write(stored.Verdict, file => VerdictFile.Write(Read(run.Name), file));
-            journal.Append(new(run.Id, Seconds: 60, stored.Root, Error: null));
+            journal = journal.With(
+                new JournalRecord.RunEnded(run, new(run.Id, Seconds: 60, stored.Root, Error: null), Read(run.Name)));
         }
 
-        var results = trials.Select(one => new Retrial(one.Cause, RetrialKind.Repeats, one.Result));
-        new LastGoodResult("d9a031d", [.. results]).Write(folder.Root);
+        JournalSample.Store(folder, journal.With(more).With(JournalSample.End));
         folder.Close();
         return folder;
     }

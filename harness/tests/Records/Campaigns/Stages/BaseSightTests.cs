@@ -3,6 +3,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
 
@@ -31,17 +33,17 @@ internal sealed class BaseSightTests
     [TestCase("seeing", true, Rows, ExpectedResult = Verdict.Valid)]
     public Verdict A_check_may_be_off_only_if_it_was_off_before(string baseBuild, bool isGate, string waived)
     {
-        using var folder = new TestFolder();
-        BaseSight.Write(folder.Path, baseBuild switch
+        BaseSight? sight = baseBuild switch
         {
             "seeing" => Seeing,
             "blind" => Blind,
             "blind elsewhere" => new([BlindChecks.KnownFiles], [Rows]),
             "unasked" => BaseSight.Unasked,
             _ => null,
-        });
+        };
+        var journal = JournalSample.Pass(sight is null ? [] : [new JournalRecord.Surveyed(sight)]);
 
-        return Finish(BaseSight.Read(folder.Path), CreateBlind(Rows), isGate, waived).Verdict;
+        return Finish(JournalSample.Decide(journal).Find<BaseSight>(), CreateBlind(Rows), isGate, waived).Verdict;
     }
 
     [Test]

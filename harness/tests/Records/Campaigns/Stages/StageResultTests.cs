@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
 
@@ -15,7 +17,7 @@ internal sealed class StageResultTests
     [TestCase(Verdict.Unknown)]
     public void A_new_stage_decides_the_verdict_and_appears_in_every_report(Verdict verdict)
     {
-        var result = Finish(StageResults.Merge([new Spelling(verdict), new Spelling(Verdict.Valid)]).Single());
+        var result = Finish(new Spelling(verdict));
         string[] reports =
         [
             CampaignPage.Format(result), MarkdownSummary.Of(result), CampaignSummary.Of(result),
@@ -37,17 +39,20 @@ internal sealed class StageResultTests
     public void A_second_attempt_of_a_shard_erases_no_returned_bug_and_no_wrong_answer()
     {
         var equal = new TwinReport("base", "candidate", 1) { Protocols = [new("redis", 9, 1, 2, [])] };
-        var merged = StageResults.Merge(
-        [
-            new FixedBugsResult([new("U-1", "it exited") { Verdict = Verdict.Invalid }]),
-            new AnswersResult(equal with { Differences = [new("GET differs", ["GET k"], "GET", "1", "2")] }),
-            new FixedBugsResult([new("U-1", "it passed") { Verdict = Verdict.Valid }]),
-            new AnswersResult(equal),
-            new LivesResult(new(equal with { Differences = [new("a nonce is used twice", [], "violations", "", "")] })),
-            new LivesResult(new(equal)),
-        ]);
+        var wrong = equal with { Differences = [new("GET differs", ["GET k"], "GET", "1", "2")] };
+        var reused = equal with { Differences = [new("a nonce is used twice", [], "violations", "", "")] };
 
-        Assert.That(merged.Select(stage => Finish(stage).Verdict), Is.EqualTo(Enumerable.Repeat(Verdict.Invalid, 3)));
+        var result = JournalSample.Decide(
+            Attempt(Verdict.Invalid, wrong, reused), Attempt(Verdict.Valid, equal, equal));
+
+        IStageResult[] stages =
+            [result.Find<FixedBugsResult>()!, result.Find<AnswersResult>()!, result.Find<LivesResult>()!];
+        Assert.That(stages.Select(stage => Finish(stage).Verdict), Is.All.EqualTo(Verdict.Invalid));
+
+        static StoredJournal Attempt(Verdict bug, TwinReport answers, TwinReport lives) => JournalSample.Pass(
+            new JournalRecord.BugTested(new("U-1", "it was tested") { Verdict = bug }),
+            new JournalRecord.Answered(IsLives: false, answers),
+            new JournalRecord.Answered(IsLives: true, lives));
     }
 
     private static CampaignResult Finish(IStageResult stage) =>
@@ -60,7 +65,5 @@ internal sealed class StageResultTests
     {
         public StageReport Describe(CampaignResult result) =>
             new("spelling", [new("words", Verdict, "a word is misspelt")]);
-
-        public IStageResult Merge(IStageResult later) => ((Spelling)later).Verdict > Verdict ? later : this;
     }
 }
