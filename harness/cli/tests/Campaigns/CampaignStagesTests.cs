@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
@@ -98,10 +98,10 @@ internal sealed class CampaignStagesTests
         using var folder = new TestFolder();
         var order = CreateOrder(name) with { FailsFast = failsFast };
 
-        await RunAsync(
+        var result = await RunAsync(
             order, folder, new Failing("answers", false), new Failing("runs", false), new Failing("cost", true));
 
-        return string.Join(' ', SkippedStages.Read(folder.Path)?.Names ?? []);
+        return string.Join(' ', result.Find<SkippedStages>()?.Names ?? []);
     }
 
     [Test]
@@ -122,13 +122,13 @@ internal sealed class CampaignStagesTests
             return at < finished ? Task.CompletedTask : Task.Delay(Timeout.Infinite, context.Stop);
         }));
 
-        var runner = await RunAsync(CreateOrder("gate"), folder, queue, signals, [.. stages]);
+        var result = await RunAsync(CreateOrder("gate"), folder, queue, signals, [.. stages]);
 
         var left = string.Join(", ", names[finished..]);
         var reason = bySignal ? $"it was interrupted, and left unfinished: {left}"
             : $"the time ran out, and left unfinished: {left}; give a larger --budget";
         Assert.That(
-            CampaignPolicy.Objections(runner.Runs.WithComparisons(runner.Folder)).Select(one => one.Reason)
+            result.Objections.Select(one => one.Reason)
                 .Where(text => text.Contains("unfinished", StringComparison.Ordinal)),
             Is.EqualTo(left is "" ? [] : (string[])[reason]));
     }
@@ -139,13 +139,13 @@ internal sealed class CampaignStagesTests
         using var folder = new TestFolder();
         OverdueStages? meanwhile = null;
 
-        await RunAsync(CreateOrder("gate"), folder, new Scripted("cost", _ =>
+        var result = await RunAsync(CreateOrder("gate"), folder, new Scripted("cost", context =>
         {
-            meanwhile = OverdueStages.Read(folder.Path);
+            meanwhile = context.Journal.Decide().Find<OverdueStages>();
             return Task.CompletedTask;
         }));
 
-        Assert.That((meanwhile is null, OverdueStages.Read(folder.Path) is null), Is.EqualTo((false, true)));
+        Assert.That((meanwhile is null, result.Find<OverdueStages>() is null), Is.EqualTo((false, true)));
     }
 
     [Test]
@@ -179,15 +179,15 @@ internal sealed class CampaignStagesTests
     {
         using var folder = new TestFolder();
 
-        await RunAsync(
+        var result = await RunAsync(
             CreateOrder("pull-request") with { FailsFast = true },
             folder,
             new Scripted("answers", context => Task.Delay(Timeout.Infinite, context.Stop)),
             new Scripted("runs", new Failing("", false).RunAsync),
             new Scripted("cost", _ => throw new InvalidOperationException()));
 
-        Assert.That(SkippedStages.Read(folder.Path)!.Names, Is.EqualTo(["cost"]));
-        Assert.That(OverdueStages.Read(folder.Path), Is.Null);
+        Assert.That(result.Find<SkippedStages>()!.Names, Is.EqualTo(["cost"]));
+        Assert.That(result.Find<OverdueStages>(), Is.Null);
     }
 
     [Test]
@@ -247,7 +247,7 @@ internal sealed class CampaignStagesTests
         Store = "",
     };
 
-    private static async Task<StageRunner> RunAsync(
+    private static async Task<CampaignResult> RunAsync(
         CampaignOrder order, TestFolder folder, params ICampaignStage[] stages)
     {
         using var signals = new Signals(CancellationToken.None);
@@ -255,17 +255,19 @@ internal sealed class CampaignStagesTests
         return await RunAsync(order, folder, queue, signals, stages);
     }
 
-    private static async Task<StageRunner> RunAsync(
+    private static async Task<CampaignResult> RunAsync(
         CampaignOrder order, TestFolder folder, WorkQueue queue, Signals signals, ICampaignStage[] stages)
     {
-        using var journal = new Journal<CampaignEntry>(folder.At("runs.jsonl"));
+        using var own = new CommandJournal([]);
+        using var journal = new CampaignJournal(new(folder.Path, IsResumed: false), own, []);
+        journal.Add(JournalSample.Plan(order.Campaign));
         using var runner = new StageRunner(order, new(folder.Path, IsResumed: false), queue, TextWriter.Null, signals)
         {
             Journal = journal,
             Runs = new(order.Campaign, []),
         };
-        await runner.RunAsync(stages, new StageTimes(order, stages).Expect([])).WaitAsync(TimeSpan.FromMinutes(1));
-        return runner;
+        var expected = new StageTimes(order, stages).Expect([]);
+        return journal.Decide(await runner.RunAsync(stages, expected).WaitAsync(TimeSpan.FromMinutes(1)));
     }
 
     private static async Task<string> PlanAsync(params string[] words)

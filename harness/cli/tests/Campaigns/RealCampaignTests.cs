@@ -1,12 +1,10 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Tests.Repository;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Tests;
-using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 
@@ -21,7 +19,7 @@ internal sealed class RealCampaignTests
         var campaign = await UnpackAsync("pull-request-19a4c090", folder);
         File.Delete(Path.Combine(campaign, "comparisons.json"));
 
-        var result = CampaignMerge.Read([campaign], FaultCatalogue.All);
+        var result = JournalSample.Merge(campaign);
         var visible = Regex.Replace(
             MarkdownSummary.Of(result), "</summary>.*?</details>", "", RegexOptions.Singleline,
             TimeSpan.FromMinutes(1));
@@ -37,7 +35,7 @@ internal sealed class RealCampaignTests
         using var folder = new TestFolder();
         var campaign = await UnpackAsync("red-pull-request-19a4c090", folder);
 
-        var result = CampaignMerge.Read([campaign], FaultCatalogue.All);
+        var result = JournalSample.Merge(campaign);
         var problems = CampaignProblems.List(result);
         var texts = problems.ToLookup(item => item.Tone, item => item.Text);
 

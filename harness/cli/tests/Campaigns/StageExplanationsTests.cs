@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -11,12 +11,23 @@ namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 internal sealed class StageExplanationsTests
 {
     [Test]
-    public void A_failed_comparison_is_explained_with_its_steps([Values(".", LivesResult.Name)] string stage)
+    public void A_failed_comparison_is_explained_with_its_steps([Values("twins", "answers", "lives")] string stage)
     {
         using var folder = new TestFolder();
         var failure = new TwinDifference("a nonce is used twice", ["delete the sidecar"], "violations", "", "");
-        new TwinReport("base", "candidate", 1) { Differences = [failure] }
-            .Write(Directory.CreateDirectory(folder.At(stage)).FullName);
+        var report = new TwinReport("base", "candidate", 1) { Differences = [failure] };
+        if (stage == "twins")
+        {
+            report.Write(folder.Path);
+        }
+        else
+        {
+            File.WriteAllText(folder.At("order.json"), "{}");
+            JournalSample.Write(
+                new(folder.Path, IsResumed: false),
+                JournalSample.Plan(new("gate", IsComplete: false, [])),
+                new JournalRecord.Answered(IsLives: stage == "lives", report));
+        }
 
         var reports = StageExplanations.List(folder.At("."), KnownIssueChoice.Nothing);
 

@@ -29,6 +29,7 @@ internal sealed class StoreMeasurement
         using var folder = new TestFolder();
         await Checkout.RunAsync("tar", "-xf", "harness/cli/tests/Campaigns/pull-requests.tar.xz", "-C", folder.Path);
         var real = ShardSearch.Read(folder.At(Recorded), FaultCatalogue.All).Single();
+        var runs = real.All<JournalRecord.RunEnded>().Count();
         foreach (var size in Sizes)
             await FillStoreAsync(folder.At($"{size}"), real, size);
 
@@ -49,7 +50,7 @@ internal sealed class StoreMeasurement
             }
 
             var times = Sizes.Zip(seconds, (size, took) =>
-                $"{size * real.Result.Outcomes.Length} runs in {took:0.00} s ({took / seconds[0]:0.0} x)");
+                $"{size * runs} runs in {took:0.00} s ({took / seconds[0]:0.0} x)");
             await TestContext.Progress.WriteLineAsync($"  stored: {name}: {string.Join(", ", times)}");
         }
     }
@@ -70,31 +71,35 @@ internal sealed class StoreMeasurement
     }
 
     /// <summary>Stores the real campaign as each of several shards, with other seeds and no histories.</summary>
-    private static async Task FillStoreAsync(string path, StoredShard real, int shards)
+    private static async Task FillStoreAsync(string path, StoredJournal real, int shards)
     {
+        var source = new CampaignFolder(real.Folder, IsResumed: true);
         var (store, time) = (new RunStore(path), DateTimeOffset.UnixEpoch);
         foreach (var number in Enumerable.Range(1, shards))
         {
             var order = new Dictionary<string, string>(StringComparer.Ordinal) { ["shard"] = $"{number}/{shards}" };
             var folder = CampaignFolder.Open(path, order, time = time.AddMinutes(1));
-            var campaign = real.Result.Campaign with { Runs = [.. real.Result.Campaign.Runs.Select(Reseed)] };
-            ShardFile.Write(folder, campaign, new(number, shards), real.Origin.Shared);
-            File.Copy(Path.Combine(real.Folder.Root, "twins.json"), Path.Combine(folder.Root, "twins.json"));
-            using var journal = new Journal<CampaignEntry>(folder.RunList);
-            foreach (var outcome in real.Result.Outcomes)
+            var plan = real.Plan! with
+            {
+                Campaign = real.Plan!.Campaign with { Runs = [.. real.Plan.Campaign.Runs.Select(Reseed)] },
+                Origin = real.Plan.Origin with { Shard = new(number, shards) },
+            };
+            List<JournalRecord> records = [plan, .. real.All<JournalRecord.Answered>()];
+            foreach (var outcome in real.All<JournalRecord.RunEnded>())
             {
                 var (run, copy) = (Reseed(outcome.Run), store.Create(outcome.Run.Name, time = time.AddMinutes(1)));
                 await File.WriteAllBytesAsync(copy.Plan, PlanFile.Bytes(run.Plan));
-                File.Copy(RunLocator.VerdictCopy(real.Folder, outcome.Entry.Folder!), copy.Verdict);
-                journal.Append(outcome.Entry with { Id = run.Id, Folder = copy.Root });
+                File.Copy(RunLocator.VerdictCopy(source, outcome.Entry.Folder!), copy.Verdict);
+                records.Add(outcome with { Run = run, Entry = outcome.Entry with { Id = run.Id, Folder = copy.Root } });
                 var stored = StoredRun.Load(copy.Root, FaultCatalogue.All);
 
                 // The archive tells runs apart by the first line of their timeline.
                 await File.WriteAllTextAsync(copy.Timeline, $"{time:O}");
-                await new SqliteArchive(store.Archive).AddAsync(RunExtract.Of(stored, outcome.Judgement!), default);
+                await new SqliteArchive(store.Archive).AddAsync(RunExtract.Of(stored, outcome.Verdict!), default);
                 File.Delete(copy.Timeline);
             }
 
+            JournalSample.Write(folder, [.. records, JournalSample.End]);
             folder.Close();
 
             CampaignRun Reseed(CampaignRun run) => run with { Plan = run.Plan with { Seed = (ulong)number } };

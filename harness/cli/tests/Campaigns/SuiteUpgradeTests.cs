@@ -2,8 +2,7 @@ using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
-using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
@@ -53,7 +52,7 @@ internal sealed class SuiteUpgradeTests
     public void A_campaign_without_a_finished_run_starts_afresh()
     {
         using var store = new TestFolder();
-        File.Delete(Interrupt(store.Path).Journal);
+        Interrupt(store.Path, hasRun: false);
 
         Assert.That(new SuiteUpgrade(Old, []).Adopt(store.Path, Fingerprint("suite,runs")), Is.Null);
     }
@@ -80,12 +79,13 @@ internal sealed class SuiteUpgradeTests
         return CampaignFolder.Open(store.Path, Fingerprint(changed), DateTimeOffset.UnixEpoch.AddDays(1)).IsResumed;
     }
 
-    private static CampaignFolder Interrupt(string store)
+    private static CampaignFolder Interrupt(string store, bool hasRun = true)
     {
         var folder = CampaignFolder.Open(store, Fingerprint(""), DateTimeOffset.UnixEpoch);
-        ShardFile.Write(folder, Old, Shard.Whole, Fingerprint(""));
-        using var journal = new Journal<CampaignEntry>(folder.RunList);
-        journal.Append(new(Finished.Id, Seconds: 1, Folder: null, "no port was free"));
+        var plan = JournalSample.Plan(Old) with { Origin = new(Shard.Whole, Fingerprint("")) };
+        var run = new JournalRecord.RunEnded(
+            Finished, new(Finished.Id, Seconds: 1, Folder: null, "no port was free"), Verdict: null);
+        JournalSample.Write(folder, hasRun ? [plan, run] : [plan]);
         return folder;
     }
 

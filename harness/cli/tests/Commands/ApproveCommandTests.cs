@@ -29,7 +29,7 @@ internal sealed partial class ApproveCommandTests : IDisposable
     {
         var (store, merged) = (Path.Combine(_folder, "store"), Directory.CreateDirectory($"{_folder}/merged").FullName);
         var campaign = Store("merged-1149", $"{store}/campaigns/1");
-        AnswersResult.Read(campaign)!.CopyFiles(merged);
+        new AnswersResult(TwinReport.Read(campaign)!).CopyFiles(merged);
         await TarFile.CreateFromDirectoryAsync(store, $"{Directory.CreateDirectory($"{_folder}/up")}/s.tar", true);
         await ZipFile.CreateFromDirectoryAsync($"{_folder}/up", $"{_folder}/s.zip");
         var path = form switch

@@ -33,7 +33,7 @@ internal sealed class StoredCampaignTests : IDisposable
 
         Assert.That($"{JsonNode.Parse(_files["verdict.json"])!["verdict"]}", Is.EqualTo("valid"));
         Assert.That((run.Code, run.Error), Is.EqualTo((ExitCode.Invalid, "")));
-        Assert.That(run.Output, Does.Contain("ZADD leaves other contents"));
+        Assert.That(run.Output, Does.Contain(command == "approve" ? "cannot be approved" : "ZADD leaves other"));
     }
 
     [Test]

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Kills;
@@ -40,6 +41,14 @@ internal sealed class SuiteProcess : IDisposable
         Assert.That(HasEnded, Is.False, "it was over before it could be killed");
         _process.Kill();
         await _process.WaitForExitAsync();
+    }
+
+    /// <summary>Sends SIGTERM, and waits for the command to end.</summary>
+    public async Task<CommandLineRun> TerminateAsync()
+    {
+        Assert.That(HasEnded, Is.False, "it was over before the signal");
+        await Checkout.RunAsync("sh", "-c", $"kill -TERM {_process.Id}");
+        return await EndAsync();
     }
 
     public async Task<CommandLineRun> EndAsync()

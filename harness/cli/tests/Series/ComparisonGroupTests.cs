@@ -54,24 +54,25 @@ internal sealed class ComparisonGroupTests
             var shown = Plans.Select((_, plan) => (Plan: plan, Run: Draw(plan, isBase: false)))
                 .Where(first => !first.Run.Symptoms.IsEmpty)
                 .ToList();
-            var group = new ComparisonGroup(shown.Count) { Budget = Budget };
+            var group = new ComparisonGroup(shown.Count);
+            var elapsed = 0.0;
             var plans = shown.ToDictionary(first => group.Begin(first.Run, Plans[first.Plan]), first => first.Plan);
             var ends = new Dictionary<ComparisonTurn, double>();
-            while (group.Elapsed < Budget)
+            while (elapsed < Budget)
             {
                 while (group.Next(ends.Keys) is { } next && ends.Count < Jobs)
-                    ends[next] = group.Elapsed + next.Runs.Seconds;
+                    ends[next] = elapsed + next.Runs.Seconds;
                 if (ends.Count == 0 || group.IsWorse)
                     break;
                 var turn = ends.Keys.MinBy(one => one.Runs.IsDecided ? 0 : ends[one])!;
                 ends.Remove(turn, out var end);
                 if (turn.Runs.IsDecided)
                     continue;
-                group.Elapsed = end;
+                elapsed = end;
                 turn.Runs.Add(Draw(plans[turn.Runs], turn.IsBase), turn.IsBase);
             }
 
-            results.Add((plans.Keys.Max(runs => runs.Conclude().Verdict), group.Elapsed));
+            results.Add((plans.Keys.Max(runs => runs.Conclude().Verdict), elapsed));
         }
 
         var times = results.Select(one => one.Seconds).Order().ToList();

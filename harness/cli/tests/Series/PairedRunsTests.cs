@@ -138,14 +138,15 @@ internal sealed class PairedRunsTests
         Assert.That(result.Causes[0].Status, Is.EqualTo(status));
     }
 
-    [TestCase(false, ExpectedResult = Verdict.Unknown)]
-    [TestCase(true, ExpectedResult = Verdict.Valid)]
-    public Verdict A_kind_of_finding_that_the_base_cannot_reach_passes_only_if_it_is_listed(bool isListed)
+    [Test]
+    public void A_kind_of_finding_that_the_base_cannot_reach_is_unknown([Values] bool isListed)
     {
         var cause = Stale with { IsAccepted = isListed };
         var run = Showing(cause, Count("values", 9)) with { Verdict = isListed ? Verdict.Valid : Verdict.Invalid };
 
-        return Compare(_ => run, _ => run with { Symptoms = [cause], Reached = [] }).Verdict;
+        var result = Compare(_ => run, _ => run with { Symptoms = [cause], Reached = [] });
+
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
     [Test]
@@ -172,59 +173,59 @@ internal sealed class PairedRunsTests
         Assert.That((result.Verdict, $"{result.Causes[0].Base}"), Is.EqualTo((Verdict.Unknown, "0 of 15")));
     }
 
-    [TestCase(true, 9, CauseStatus.SharedElsewhere, 0)]
-    [TestCase(true, 300, CauseStatus.New, 4)]
-    [TestCase(false, 3, CauseStatus.New, 4)]
-    public void A_nightly_of_the_base_settles_only_a_known_issue_with_like_damage(
-        bool isListed, int findings, CauseStatus status, int baseRuns)
+    [TestCase(true, true, ExpectedResult = CauseStatus.New)]
+    [TestCase(true, false, ExpectedResult = CauseStatus.SharedElsewhere)]
+    [TestCase(false, true, ExpectedResult = CauseStatus.New)]
+    [TestCase(false, false, ExpectedResult = CauseStatus.SharedElsewhere)]
+    public CauseStatus A_nightly_of_the_base_settles_only_a_rare_cause(bool isListed, bool recurs)
     {
-        var cause = Stale with { IsAccepted = isListed };
-        var shown = Clean with { Symptoms = [cause with { Findings = findings }] };
-        var group = new ComparisonGroup(shares: 1) { Stored = [Clean, Showing(cause)] };
+        var shown = Clean with { Symptoms = [Stale with { IsAccepted = isListed }] };
+        var group = new ComparisonGroup(shares: 1) { Stored = [Clean, shown] };
         var runs = group.Begin(shown);
 
         while (group.Next() is { } turn)
-            runs.Add(turn.IsBase ? Clean : shown, turn.IsBase);
+            runs.Add(recurs && !turn.IsBase ? shown : Clean, turn.IsBase);
 
-        Assert.That((runs.Conclude().Causes.Single().Status, runs.Base.Count), Is.EqualTo((status, baseRuns)));
+        return runs.Conclude().Causes.Single().Status;
     }
 
-    [TestCase("U-7", 3, 50, ExpectedResult = Verdict.Valid)]
-    [TestCase("U-7", 3, 0, ExpectedResult = Verdict.Invalid)]
-    [TestCase("U-7", 30, 50, ExpectedResult = Verdict.Invalid)]
-    [TestCase("U-8", 3, 50, ExpectedResult = Verdict.Invalid)]
-    [TestCase("U-7", 3, 0, true, ExpectedResult = Verdict.Valid)]
-    [TestCase("U-7", 30, 0, true, ExpectedResult = Verdict.Invalid)]
-    public Verdict Lack_of_time_or_a_stored_base_passes_a_few_other_effects_of_its_known_race(
-        string issue, int findings, int elapsed, bool isStored = false)
+    [Test]
+    public void Another_plan_of_the_base_does_not_excuse_a_frequent_loss_when_the_time_ends()
     {
-        var other = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-7" }], IsStored = isStored };
-        var shown = other with { Symptoms = other.Symptoms.Add(Count("sets", findings) with { EffectOf = [issue] }) };
-        var group = new ComparisonGroup(shares: 1) { Budget = 100, Elapsed = elapsed };
-        var runs = group.Begin(shown);
+        var lost = Showing(Stale with { Signature = "lost-write", Mechanism = "lost-write", IsGrave = true });
+        var runs = new ComparisonGroup(shares: 1) { Stored = [Clean, lost] }.Begin(lost);
+        for (var pair = 0; pair < 6; pair++)
+        {
+            runs.Add(pair % 2 == 0 ? lost : Clean, isBase: false);
+            runs.Add(Clean, isBase: true);
+        }
 
-        while (group.Next() is { } turn)
-            runs.Add(turn.IsBase ? other : shown, turn.IsBase);
+        runs.Interruption = "the budget ended";
 
-        return runs.Conclude().Verdict;
+        Assert.That(runs.Conclude().Verdict, Is.EqualTo(Verdict.Unknown));
+    }
+
+    [Test]
+    public void A_known_race_of_the_base_does_not_excuse_another_kind_of_finding([Values(3, 30)] int findings)
+    {
+        var other = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-7" }] };
+        var shown = other with { Symptoms = other.Symptoms.Add(Count("sets", findings)) };
+
+        Assert.That(Compare(_ => shown, _ => other).Verdict, Is.EqualTo(Verdict.Invalid));
     }
 
     [TestCase(true, true, ExpectedResult = CauseStatus.New)]
     [TestCase(true, false, ExpectedResult = CauseStatus.Accepted)]
     [TestCase(false, true, ExpectedResult = CauseStatus.New)]
     [TestCase(false, false, ExpectedResult = CauseStatus.SeenOnce)]
-    public CauseStatus Lack_of_time_passes_only_a_known_issue_that_does_not_recur(bool isListed, bool recurs)
+    public CauseStatus Of_the_causes_that_the_base_lacks_only_a_rare_known_issue_passes(bool isListed, bool recurs)
     {
         var shown = Clean with { Symptoms = [Stale with { IsAccepted = isListed }] };
-        var group = new ComparisonGroup(shares: 1) { Budget = 100, Elapsed = 50 };
-        var runs = group.Begin(shown);
 
-        while (group.Next() is { } turn)
-            runs.Add(recurs && !turn.IsBase ? shown : Clean, turn.IsBase);
+        var result = Compare(run => run == 0 || recurs ? shown : Clean, _ => Clean);
 
-        Assert.That(runs.Candidate, Has.Count.AtMost(recurs ? 5 : 3));
-        Assert.That(runs.Conclude().Verdict == Verdict.Valid, Is.EqualTo(isListed && !recurs));
-        return runs.Conclude().Causes.Single().Status;
+        Assert.That(result.Verdict == Verdict.Valid, Is.EqualTo(isListed && !recurs));
+        return result.Causes.Single().Status;
     }
 
     [Test]

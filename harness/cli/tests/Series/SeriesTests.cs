@@ -10,7 +10,8 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Cli.Tests.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -170,17 +171,16 @@ internal sealed class SeriesTests : IDisposable
         var folder = CampaignFolder.Open(
             _folder.Path, ImmutableDictionary<string, string>.Empty, DateTimeOffset.UnixEpoch);
         var stored = new RunStore(_folder.Path).Create(run.Name, DateTimeOffset.UnixEpoch);
-        using (var file = File.Create(stored.Verdict))
-            VerdictFile.Write(Judged(Verdict.Invalid), file);
-        using (var journal = new Journal<CampaignEntry>(folder.RunList))
-            journal.Append(new CampaignEntry(run.Id, 1, stored.Root, Error: null));
-        var campaign = new Campaign("test", IsComplete: false, [run]);
-        ShardFile.Write(folder, campaign, new Shard(1, 1), ImmutableDictionary<string, string>.Empty);
         var cause = new ComparedCause("stale-read", status, new Tally(4, 4, 1), new Tally(1, 4, 1));
-        ComparisonFile.WriteAll(folder.Root, [new(run.Id, new BuildComparison(verdict, "why", [cause]))]);
+        JournalSample.Write(
+            folder,
+            JournalSample.Plan(new("test", IsComplete: false, [run])),
+            new JournalRecord.RunEnded(run, new(run.Id, 1, stored.Root, Error: null), Judged(Verdict.Invalid)),
+            new JournalRecord.Compared(run.Id, stored.Label, new BuildComparison(verdict, "why", [cause])),
+            JournalSample.End);
         folder.Close();
 
-        var merged = CampaignMerge.Read([folder.Root], []);
+        var merged = JournalSample.Merge(folder.Root);
 
         Assert.That(merged.Verdict, Is.EqualTo(verdict));
         Assert.That(CampaignConclusion.Of(merged, ""), Does.Contain("4 of 4 runs; base: 1 of 4"));
@@ -192,20 +192,23 @@ internal sealed class SeriesTests : IDisposable
         var run = new CampaignRun("random", "process", Request.Plan, "replay");
         var known = Judged(Verdict.Invalid);
         known = known with { Causes = [known.Causes[0] with { Known = "U-1 link" }] };
-        var result = RepeatWith(Judged(Verdict.Valid) with { Causes = [] });
+        var journal = RepeatWith(Judged(Verdict.Valid) with { Causes = [] });
 
-        var id = BaseStage.SelectAttempts(result).Single().Id;
-        ComparisonFile.WriteAll(_folder.Path, [new(id, new BuildComparison(compared, "why", []))]);
+        var first = BaseStage.SelectAttempts(Ledger.Decide([journal])).Single().Attempt.Entry.Folder!;
+        journal = journal.With(new JournalRecord.Compared(run.Id, first, new BuildComparison(compared, "why", [])));
 
-        var folder = new CampaignFolder(_folder.Path, IsResumed: false);
-        Assert.That(result.WithComparisons(folder).Verdict, Is.EqualTo(compared));
-        Assert.That(BaseStage.SelectAttempts(RepeatWith(known)).Single().Id, Is.EqualTo(run.Id));
+        Assert.That((first, Ledger.Decide([journal]).Verdict), Is.EqualTo(("random/1", compared)));
+        Assert.That(BaseStage.SelectAttempts(Ledger.Decide([RepeatWith(known)])).Single().Id, Is.EqualTo(run.Id));
 
-        CampaignResult RepeatWith(RunVerdict second) =>
-            new(new Campaign("test", IsComplete: false, [run]), [Attempt(known), Attempt(second)]);
-
-        CampaignOutcome Attempt(RunVerdict verdict) =>
-            new(run, new CampaignEntry(run.Id, 1, "folder", Error: null), verdict) { AcceptsKnown = true };
+        StoredJournal RepeatWith(RunVerdict second) => new(
+            "",
+            [
+                new JournalRecord.Began(JournalFiles.CurrentVersion, "id", []),
+                JournalSample.Plan(new("test", IsComplete: false, [run]) { AcceptsKnown = true }),
+                new JournalRecord.RunEnded(run, new(run.Id, 1, "random/1", Error: null), known),
+                new JournalRecord.RunEnded(run, new(run.Id, 1, "random/2", Error: null), second),
+                JournalSample.End,
+            ]);
     }
 
     [TestCase("rollout --against missing", "is not a file")]
