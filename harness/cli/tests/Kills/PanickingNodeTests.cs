@@ -36,8 +36,13 @@ internal sealed class PanickingNodeTests : IDisposable
     public async Task A_campaign_does_not_pass(int start, string place)
     {
         WriteNode(start, place);
+        var file = WriteCampaign("brief");
 
-        AssertNamed(await SuiteProcess.RunAsync(["campaign", WriteCampaign("brief"), .. Options]));
+        // Only a complete campaign probes its build.
+        if (place == "/probe/")
+            await File.WriteAllTextAsync(file, $"{{\"complete\": true, {(await File.ReadAllTextAsync(file))[1..]}");
+
+        AssertNamed(await SuiteProcess.RunAsync(["campaign", file, .. Options]));
     }
 
     [Test]
