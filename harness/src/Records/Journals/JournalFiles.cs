@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Text;
@@ -92,13 +93,17 @@ internal static class JournalFiles
 
     private static byte[] Unpack(string path)
     {
-        using var file = File.OpenRead(path);
-        using Stream source = path.EndsWith(Compressed, StringComparison.Ordinal)
-            ? new GZipStream(file, CompressionMode.Decompress)
-            : file;
+        var bytes = File.ReadAllBytes(path);
+        if (!path.EndsWith(Compressed, StringComparison.Ordinal))
+            return bytes;
+        using var source = new GZipStream(new MemoryStream(bytes), CompressionMode.Decompress);
         using var text = new MemoryStream();
         source.CopyTo(text);
-        return text.ToArray();
+
+        // The stream accepts a file that is cut short. A whole one ends with its length.
+        return bytes is [.., _, _, _, _] && BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(^4)) == text.Length
+            ? text.ToArray()
+            : throw new JsonException("it is cut short");
     }
 
     private static List<string> List(string folder) =>

@@ -93,7 +93,7 @@ internal sealed class ShardJournals
     {
         var compared = Current.SelectMany(one => one.All<JournalRecord.Compared>())
             .ToLookup(one => (one.Run, one.Folder), one => one.Comparison);
-        return from journal in All
+        return from journal in All.OrderBy(one => one.Plan!.Attempt == Furthest.Plan!.Attempt)
                let accepts = journal.Plan!.Campaign.AcceptsKnown
                from run in journal.All<JournalRecord.RunEnded>()
                let label = RunLocator.Label(run.Entry.Folder ?? "")
