@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 namespace Elastickv.Jepsen.Cli;
 

@@ -8,16 +8,15 @@ internal static class StoredJson
     /// <exception cref="JsonException">The text is no such value, or an item of a list is missing.</exception>
     public static T Parse<T>(ReadOnlySpan<byte> json, JsonSerializerOptions options)
     {
-        var value = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
-        if (json.IndexOf("null"u8) < 0)
-            return value;
         var reader = new Utf8JsonReader(json);
-        for (var before = JsonTokenType.None; reader.Read(); before = reader.TokenType)
+        var mayHaveNull = json.IndexOf("null"u8) >= 0;
+        for (var before = JsonTokenType.None; mayHaveNull && reader.Read(); before = reader.TokenType)
         {
-            if (reader.TokenType == JsonTokenType.Null && before != JsonTokenType.PropertyName)
+            if (reader.TokenType == JsonTokenType.Null && before
+                is not (JsonTokenType.PropertyName or JsonTokenType.None))
                 throw new JsonException("an item of a list is null");
         }
 
-        return value;
+        return JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
     }
 }

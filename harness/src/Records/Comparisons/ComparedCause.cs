@@ -45,7 +45,7 @@ internal sealed record ComparedCause(string Signature, CauseStatus Status, Tally
         _ => Ruling.Worse,
     };
 
-    public Verdict Verdict => FindingVerdicts.Of(this);
+    public Verdict Verdict => FindingVerdicts.OfCompared(Ruling, IsGrave, IsWrongAnswer);
 
     /// <summary>Whether it is unlisted, worse than a wrong answer, and neither proven nor cleared.</summary>
     [JsonIgnore]

@@ -1,14 +1,11 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
-using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
-using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// Asks the <see cref="ExitTable"/> about each kind of finding. Nothing else does, so this file has every column and
-/// excuse that can let one pass.
+/// Asks the <see cref="ExitTable"/> about each kind of finding. Nothing else does, so this file says which column
+/// of the table each one gets.
 /// </summary>
 internal static class FindingVerdicts
 {
@@ -24,17 +21,15 @@ internal static class FindingVerdicts
     public static Verdict Of(Cause cause, bool acceptsKnown) => ExitTable.Decide(
         Ruling.Alike, CauseGravity.Of(cause), ComparedWith.None, acceptsKnown && CauseIdentity.IsCovered(cause));
 
-    public static Verdict Of(ComparedCause cause) => ExitTable.Decide(
-        cause.Ruling,
-        cause.IsGrave ? Severity.Grave : cause.IsWrongAnswer ? Severity.WrongAnswer : Severity.Outage,
-        ComparedWith.Base);
+    /// <summary>Decides the cause of a run that was repeated on a base.</summary>
+    public static Verdict OfCompared(Ruling ruling, bool isGrave, bool isWrongAnswer) => ExitTable.Decide(
+        ruling, isGrave ? Severity.Grave : isWrongAnswer ? Severity.WrongAnswer : Severity.Outage, ComparedWith.Base);
 
-    public static Verdict Of(SortedCause cause) =>
-        ExitTable.Decide(cause.Ruling, cause.Severity, ComparedWith.LastGood);
+    /// <summary>Decides what a night has tried on the last good build.</summary>
+    public static Verdict OfSorted(Ruling ruling, Severity severity) =>
+        ExitTable.Decide(ruling, severity, ComparedWith.LastGood);
 
-    public static Verdict Of(TwinDifference difference, TwinReport report) => ExitTable.Decide(
-        difference.Ruling,
-        difference.Severity,
-        difference.IsOld ? ComparedWith.LastGood : report.AllowsSharedExits ? ComparedWith.Base : ComparedWith.None,
-        isExcused: report.IsExcused(difference) || (report.AllowsChanges && difference.Wrong is null));
+    /// <summary>Decides a difference between two clusters, or a violation in a life.</summary>
+    public static Verdict OfDifference(Ruling ruling, Severity severity, bool hasBase, bool isExcused) =>
+        ExitTable.Decide(ruling, severity, hasBase ? ComparedWith.Base : ComparedWith.None, isExcused: isExcused);
 }

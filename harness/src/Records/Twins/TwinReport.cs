@@ -253,11 +253,6 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>Checks whether a difference is neither approved nor passes for a reason of its own.</summary>
     public bool IsOpen(TwinDifference difference) => difference.Ruling == Ruling.Worse && !IsExcused(difference);
 
-    public bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)
-        && (difference is { IsApproved: true } or { Fixes: not null } or { Excuse: not null }
-            || (Baseline != Clear
-                && difference is { Direction: Direction.Safer or Direction.New } or { ConfirmedBy: not null }));
-
     public string Label(TwinDifference difference) => difference switch
     {
         { Returns: { } id } => $"{id} is back",
@@ -298,7 +293,18 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     private static string FormatTitle(ReportItem item) => $"{item.Label.ToUpperInvariant()} {item.Text}";
 
-    private Verdict Decide(TwinDifference difference) => FindingVerdicts.Of(difference, this);
+    private Verdict Decide(TwinDifference difference) => difference.IsOld
+        ? FindingVerdicts.OfSorted(difference.Ruling, difference.Severity)
+        : FindingVerdicts.OfDifference(
+            difference.Ruling,
+            difference.Severity,
+            AllowsSharedExits,
+            IsExcused(difference) || (AllowsChanges && difference.Wrong is null));
+
+    private bool IsExcused(TwinDifference difference) => ExitTable.MayBeExcused(difference.Severity)
+        && (difference is { IsApproved: true } or { Fixes: not null } or { Excuse: not null }
+            || (Baseline != Clear
+                && difference is { Direction: Direction.Safer or Direction.New } or { ConfirmedBy: not null }));
 
     private IEnumerable<string> FormatAll() => new TwinItems(this).List()
         .SelectMany(item => ItemText.FormatWhole(FormatTitle(item), item).Prepend(""))

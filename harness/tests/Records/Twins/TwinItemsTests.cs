@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
-using Elastickv.Jepsen.Harness.Tests.Records.Journals;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Twins;
 

@@ -1,11 +1,12 @@
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
-using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Doctor;
-using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -50,8 +51,9 @@ internal sealed class OldDifferences(CampaignOrder order, BaseBuild lastGood, Wo
             var exit = await cluster.Open(file).FindExitAsync(waits: false, stop);
             return result.ShowsBug ? result.Life?.Violation ?? exit?.Signature ?? result.WrongReply : null;
         }
-        catch (Exception failure) when (QuietRuns.IsUnusableBuild(failure)
-            || failure is OperationCanceledException or IOException or BadInputException or MalformedInputException)
+        catch (Exception failure) when (failure
+            is ClusterException or NodeFlagsException or PlanException or DeadlineException
+            or OperationCanceledException or IOException or BadInputException or MalformedInputException)
         {
             // A build that has not answered excuses nothing.
             return null;

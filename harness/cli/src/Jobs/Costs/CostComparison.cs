@@ -2,8 +2,8 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Costs;
-using Elastickv.Jepsen.Harness.Records.Journals;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 

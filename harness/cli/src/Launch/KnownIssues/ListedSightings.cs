@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
-using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;

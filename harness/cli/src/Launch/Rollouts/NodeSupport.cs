@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Runs;
 using Elastickv.Jepsen.Workloads.Requests.Admin;

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 internal sealed record SortedCause(Ruling Ruling, Severity Severity, string LastGood, ImmutableArray<Retrial> Trials)
 {
     /// <summary>The best verdict that the campaign can have with this cause.</summary>
-    public Verdict Verdict => FindingVerdicts.Of(this);
+    public Verdict Verdict => FindingVerdicts.OfSorted(Ruling, Severity);
 
     public CauseClass Class => (Verdict, Ruling) switch
     {

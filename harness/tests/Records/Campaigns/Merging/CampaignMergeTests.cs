@@ -4,14 +4,14 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests.Plans;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Tests.Records.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Merging;
 

@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
-using Elastickv.Jepsen.Harness.Tests.Records.Journals;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Promises;
 

@@ -3,16 +3,16 @@ using System.Text;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Tests.Plans;
-using Elastickv.Jepsen.Harness.Tests.Records.Journals;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Sorting;
 

@@ -1,10 +1,10 @@
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Journals;
-using Elastickv.Jepsen.Harness.Tests.Records.Journals;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
 

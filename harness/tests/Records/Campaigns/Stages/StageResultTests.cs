@@ -1,11 +1,11 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
-using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
-using Elastickv.Jepsen.Harness.Tests.Records.Journals;
+using Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Stages;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>The records of one command, in the order in which it wrote them.</summary>
 /// <param name="Folder">Where it is now; empty if it is in no file.</param>

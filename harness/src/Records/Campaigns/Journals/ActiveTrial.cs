@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Clusters;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>The work for which nodes are started. It writes their starts and exits to the command's journal.</summary>
 /// <remarks>

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Twins;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>Sums up what the journals say about each stage of a campaign.</summary>
 internal static class StageViews

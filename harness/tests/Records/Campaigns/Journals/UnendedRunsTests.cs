@@ -1,10 +1,9 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
-using Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
-using static Elastickv.Jepsen.Harness.Tests.Records.Journals.JournalSample;
+using static Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals.JournalSample;
 
-namespace Elastickv.Jepsen.Harness.Tests.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 internal sealed class UnendedRunsTests : IDisposable

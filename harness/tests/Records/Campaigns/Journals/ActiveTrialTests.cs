@@ -1,8 +1,8 @@
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Records.Journals;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
 
-namespace Elastickv.Jepsen.Harness.Tests.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 internal sealed class ActiveTrialTests : IDisposable

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Releases;
 using Elastickv.Jepsen.Harness.Records.Store;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>The journal of a running campaign, with those that it resumes. This class is thread-safe.</summary>
 internal sealed class CampaignJournal : IDisposable

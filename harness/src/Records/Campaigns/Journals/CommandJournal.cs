@@ -5,7 +5,7 @@ using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Records.Store;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>
 /// What one command has planned and seen. Records are only ever added, and <see cref="Ledger"/> decides from them.

@@ -2,13 +2,13 @@ using System.Reflection;
 using System.Text;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Tests.Plans;
-using static Elastickv.Jepsen.Harness.Tests.Records.Journals.JournalSample;
+using static Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals.JournalSample;
 
-namespace Elastickv.Jepsen.Harness.Tests.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 internal sealed class JournalFilesTests
 {

@@ -1,7 +1,7 @@
-using Elastickv.Jepsen.Harness.Records.Journals;
-using static Elastickv.Jepsen.Harness.Tests.Records.Journals.JournalSample;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
+using static Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals.JournalSample;
 
-namespace Elastickv.Jepsen.Harness.Tests.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 internal sealed class OpenSightingsTests
 {

@@ -1,4 +1,4 @@
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>What a <see cref="JournalRecord.Sighting"/> is, the worst first.</summary>
 internal enum SightingKind

@@ -1,12 +1,12 @@
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Costs;
-using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests.Plans;
-using static Elastickv.Jepsen.Harness.Tests.Records.Journals.JournalSample;
+using static Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals.JournalSample;
 
-namespace Elastickv.Jepsen.Harness.Tests.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 /// <summary>Harm that is added to a passing journal never passes, however the journals are cut or combined.</summary>
 internal sealed class LedgerPropertyTests

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Store;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>The journals of one shard, in the order of time: those of each attempt, and of its resumptions.</summary>
 internal sealed class ShardJournals

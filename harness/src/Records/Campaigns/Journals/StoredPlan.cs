@@ -3,10 +3,9 @@ using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>A <see cref="Campaign"/> as a journal and <c>shard.json</c> have it.</summary>
 internal sealed record StoredPlan(

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>The part of a known issue that a campaign's verdict and reports need.</summary>
 internal sealed record StoredIssue(string Id, string Link, string? Scenario)

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Store;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>Reads and writes a folder's journals: <c>journal-ID.jsonl</c>, compressed once its command ends.</summary>
 internal static class JournalFiles

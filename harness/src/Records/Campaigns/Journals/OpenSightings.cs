@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
-namespace Elastickv.Jepsen.Harness.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
 /// <summary>
 /// The candidate's crashes, exits and harm for which nothing accounts: no test has judged them, they are no confirmed

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
-using Elastickv.Jepsen.Harness.Records.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
-using static Elastickv.Jepsen.Harness.Tests.Records.Journals.JournalSample;
+using static Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals.JournalSample;
 
-namespace Elastickv.Jepsen.Harness.Tests.Records.Journals;
+namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns.Journals;
 
 internal sealed class NextActionTests
 {
