@@ -12,8 +12,8 @@ internal static class StoredJson
         var mayHaveNull = json.IndexOf("null"u8) >= 0;
         for (var before = JsonTokenType.None; mayHaveNull && reader.Read(); before = reader.TokenType)
         {
-            if (reader.TokenType == JsonTokenType.Null && before
-                is not (JsonTokenType.PropertyName or JsonTokenType.None))
+            if (reader.TokenType == JsonTokenType.Null
+                && before is not (JsonTokenType.PropertyName or JsonTokenType.None))
                 throw new JsonException("an item of a list is null");
         }
 

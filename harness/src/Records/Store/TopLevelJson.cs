@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Elastickv.Jepsen.Harness.Records.Serving;
+namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>
 /// Reads selected top-level members of a large JSON file. Skipping the rest is about ten times faster than parsing it.
