@@ -19,16 +19,16 @@ internal static class CommandEnding
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested && !journal.ExpectsHarm)
         {
-            Print(OpenSightings.Find([journal.Stored]).WithoutExits(), configuration.Error);
+            Print(journal.Open.WithoutExits(), configuration.Error);
             throw;
         }
 
         // A campaign's verdict has covered its sightings.
         if (journal.ExpectsHarm || journal.Stored.Plan is not null)
             return code;
-        await journal.NameListedAsync([], stop);
+        await journal.NameListedAsync(stop);
         journal.Add(new JournalRecord.Ended(IsOver: true, [], []));
-        var open = OpenSightings.Find([journal.Stored]);
+        var open = journal.Open;
         if (open.Clause is null || code != ExitCode.Valid)
         {
             Print(open.WithoutExits(), configuration.Error);

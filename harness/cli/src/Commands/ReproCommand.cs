@@ -216,6 +216,7 @@ internal sealed class ReproCommand
         };
         var store = await TrialStore.OpenAsync(template, build.Setup, stop);
         var resumes = parsed.GetValue(_ids) is not [_, ..] && !parsed.GetValue(_fixed) && build.Repeat is null;
+        store.Keep(ActiveTrial.Current.Journal, resumes);
         var session = new ReproSession(old is null ? store.Wrap(build) : build, output, queue.End)
         {
             FindStored = resumes ? store.Find : null,

@@ -69,7 +69,7 @@ internal static class CampaignSession
             Runs = new(campaign, []),
         };
         var end = await runner.RunAsync(stages, expected);
-        await ActiveTrial.Current.Journal.NameListedAsync(journal.Earlier, queue.End);
+        await ActiveTrial.Current.Journal.NameListedAsync(queue.End);
         var confirmations = await Task.WhenAll(order.Subjects.Select(subject =>
             subject.Known.Trials?.ReadAsync(signals.Abandon) ?? Task.FromResult(subject.Known.Confirmations)));
         runner.Runs = runner.Runs with { Campaign = runner.Runs.Campaign.WithConfirmations(confirmations) };

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Builds;
 using Elastickv.Jepsen.Harness.Doctor;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
@@ -29,6 +31,24 @@ internal sealed class TrialStore(string? path, ReproFiles files)
         return new(
             digest is null ? null : Path.Combine(CacheFile.NameFolder(build.Store, digest), $"bugs-{conditions}.jsonl"),
             new ReproFiles(build.KnownIssues));
+    }
+
+    /// <summary>Keeps a command's journal beside the results, since those say nothing of other harm.</summary>
+    /// <param name="resumes">Whether the command goes on from them, and so from what their commands have seen.</param>
+    public void Keep(CommandJournal journal, bool resumes)
+    {
+        if (Path.ChangeExtension(path, "journals") is not { } folder)
+            return;
+        journal.Earlier = resumes ? JournalFiles.Read(folder, FaultCatalogue.All) : [];
+        try
+        {
+            OutputFolder.Create(folder);
+            journal.KeepIn(folder);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // No result is stored either, so no later command resumes this one.
+        }
     }
 
     /// <summary>One sighting proves a bug, however many other tries have missed it.</summary>

@@ -25,7 +25,7 @@ internal sealed class CampaignJournal : IDisposable
             // The files of a release are about to be replaced by views.
             if (!JournalFiles.AreIn(folder.Root) && OldCampaign.Convert(folder, faults) is { } converted)
                 JournalFiles.Write(converted);
-            Earlier = JournalFiles.Read(folder.Root, faults).ConvertAll(RunLocator.Relocate);
+            own.Earlier = JournalFiles.Read(folder.Root, faults).ConvertAll(RunLocator.Relocate);
             own.KeepIn(folder.Root);
         }
         catch
@@ -35,7 +35,7 @@ internal sealed class CampaignJournal : IDisposable
         }
     }
 
-    public List<StoredJournal> Earlier { get; }
+    public List<StoredJournal> Earlier => _own.Earlier;
 
     /// <summary>The attempts before the campaign was resumed.</summary>
     public List<CampaignEntry> Resumed =>

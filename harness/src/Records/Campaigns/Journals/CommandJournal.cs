@@ -39,6 +39,11 @@ internal sealed class CommandJournal : IDisposable
     /// </summary>
     public Func<JournalRecord.Sighting, CancellationToken, Task<string?>>? FindListed { get; set; }
 
+    /// <summary>The journals of the commands that this one resumes.</summary>
+    public List<StoredJournal> Earlier { get; set; } = [];
+
+    public OpenSightings Open => OpenSightings.Find([.. Earlier, Stored]);
+
     public StoredJournal Stored
     {
         get
@@ -85,9 +90,9 @@ internal sealed class CommandJournal : IDisposable
     }
 
     /// <summary>Records which of the sightings that no trial has judged are listed bugs.</summary>
-    public async Task NameListedAsync(IEnumerable<StoredJournal> earlier, CancellationToken stop)
+    public async Task NameListedAsync(CancellationToken stop)
     {
-        foreach (var sighting in FindListed is null ? [] : OpenSightings.Find([.. earlier, Stored]).All)
+        foreach (var sighting in FindListed is null ? [] : Open.All)
         {
             if (await FindListed!(sighting, stop) is { } issue)
                 Add(new JournalRecord.Listed(sighting.Key, issue));

@@ -65,7 +65,7 @@ internal sealed class ActiveTrialTests : IDisposable
         _journal.FindListed = (_, _) => Task.FromResult(issue);
         await RunAsync(() => ActiveTrial.BeginQuiet("probe"), Crash);
 
-        await _journal.NameListedAsync([], CancellationToken.None);
+        await _journal.NameListedAsync(CancellationToken.None);
 
         return Open.Count();
     }
