@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 
@@ -35,13 +36,14 @@ internal static class CommandEnding
             return code;
         }
 
-        Print(open, configuration.Output, [.. open.Items.First().Next!.Lines, $"UNKNOWN: {open.Clause}."]);
-        return ExitCode.Unknown;
+        var heading = VerdictName.Of(open.Verdict).ToUpperInvariant();
+        Print(open, configuration.Output, [.. open.Items.First().Next!.Lines, $"{heading}: {open.Clause}."]);
+        return ExitCode.Of(open.Verdict);
     }
 
     private static void Print(OpenSightings open, TextWriter output, params IEnumerable<string> last)
     {
-        var lines = open.Items.SelectMany(item => item.ListDetails().Prepend($"Unknown: {item.Text}"));
+        var lines = open.Items.SelectMany(item => item.ListDetails().Prepend($"Also seen: {item.Text}"));
         foreach (var line in lines.Concat(last))
             output.WriteLine(PrintableText.Of(line));
     }

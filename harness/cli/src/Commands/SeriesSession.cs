@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -111,6 +112,8 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
             : await CompareCausesAsync(series, against, (first, seconds), queue);
         if (verdict == Verdict.Invalid)
             return verdict;
+        if (series.Runs[0].KnownIssues.Trials is BugTrials trials)
+            await trials.RepeatDisturbedAsync(against, queue, signals.Stop);
         var sight = await new BaseSurvey(against, faults, queue, _output)
             .AskAsync([(series.Runs[0], first.Verdict)], series.Waivers, signals.Stop);
         if (sight.FindBlinded([(first.Verdict, first.Folder.Root)], series.Waivers) is not { } blinded)

@@ -29,7 +29,7 @@ internal static class FindingVerdicts
     public static Verdict OfSorted(Ruling ruling, Severity severity) =>
         ExitTable.Decide(ruling, severity, ComparedWith.LastGood);
 
-    /// <summary>Decides a difference between two clusters, or a violation in a life.</summary>
+    /// <summary>Decides a difference between two clusters, a violation in a life, or a sighting.</summary>
     public static Verdict OfDifference(Ruling ruling, Severity severity, bool hasBase, bool isExcused) =>
         ExitTable.Decide(ruling, severity, hasBase ? ComparedWith.Base : ComparedWith.None, isExcused: isExcused);
 }

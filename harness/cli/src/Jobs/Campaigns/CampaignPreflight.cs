@@ -21,11 +21,13 @@ internal static class CampaignPreflight
     public static async Task<ImmutableArray<CampaignSubject>> PrepareAsync(
         CampaignOrder order, bool needsProbe, TextWriter output, CancellationToken stop)
     {
+        // A bug that is not tried in this time is still tried when a finding resembles it.
+        var limit = order.Budget == Timeout.InfiniteTimeSpan ? order.Budget : order.Budget / 4;
         var prepared = new List<CampaignSubject>();
         foreach (var listed in order.Subjects.Select(subject => subject with { Known = order.KnownIssues }))
         {
             var build = listed.CreateTrialRequest(order.Store);
-            var known = await BugTrials.PrepareAsync(build, IsNeeded, order.Budget, output, stop);
+            var known = await BugTrials.PrepareAsync(build, IsNeeded, limit, output, stop);
             var subject = listed with { Known = known };
             prepared.Add(needsProbe ? await ProbeAsync(subject, order.Store, output, stop) : subject);
         }

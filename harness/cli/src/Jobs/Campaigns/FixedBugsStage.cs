@@ -65,7 +65,9 @@ internal sealed class FixedBugsStage : ICampaignStage
             orderby issue.IsFixed, file.Rounds
             select (Issue: issue, File: file)).ToList();
         context.Details.WriteLine($"sending the request files of fixed bugs ({sent.Count})");
-        var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
+        var isNight = context.Order.Campaign.FillsBudget && context.Queue.HasDeadline;
+        var share = isNight ? context.Queue.TimeLeft / 2 : (TimeSpan?)null;
+        var (budget, clock) = (context.Order.Kind.FixedBugsBudget ?? share, Stopwatch.StartNew());
         context.Progress.Add(Duration).Measure = () => WorkShare.Of(results.Count, _bugs.Count, "fixed bugs");
         await Task.WhenAll(Enumerable.Range(0, sent.Count).Select(TestAsync));
         foreach (var bug in _bugs.Where(issue => !results.ContainsKey(issue.Id)))

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -29,6 +30,7 @@ internal sealed class BugTrials : IBugTrials
     private readonly ConcurrentDictionary<(string Id, bool IsQueued), SemaphoreSlim> _turns = new();
     private readonly ConcurrentDictionary<string, Standing> _tried = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> _asked = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, KnownIssue> _disturbed = new(StringComparer.Ordinal);
     private readonly RolloutRequest _build;
     private readonly Overrides _setup;
     private readonly TextWriter _output;
@@ -149,15 +151,29 @@ internal sealed class BugTrials : IBugTrials
         try
         {
             var (store, build) = (await _store.Value, new Reproducer(_build, _setup, queue, TextWriter.Null));
-            return isQuick && store.Find(issue) is { ShowsBug: true } shown
+            var result = isQuick && store.Find(issue) is { ShowsBug: true } shown
                 ? shown
                 : await store.TryAsync(build, issue, isQuick, stop);
+            if (result.IsOtherFailure)
+                _disturbed[issue.Id] = issue;
+            OtherHarm.Record(result, _build);
+            return result;
         }
         catch (Exception failure) when (failure is ClusterException or NodeFlagsException or PlanException
             or DeadlineException or EngineException or BadInputException or MalformedInputException)
         {
             return new(Verdict.Unknown, failure.Message);
         }
+    }
+
+    /// <summary>Gives an earlier build the chance to show the other failures that reproductions have met.</summary>
+    public Task RepeatDisturbedAsync(BaseBuild old, WorkQueue queue, CancellationToken stop)
+    {
+        var theirs = new BugTrials(old.Repeat(_build), _output);
+        return ForEachAsync(
+            ActiveTrial.Current.Journal.Open.All.IsEmpty ? [] : _disturbed.Values,
+            async (issue, end) => await theirs.TryAsync(issue, isQuick: true, queue, end),
+            stop);
     }
 
     /// <summary>Runs trials side by side, as many as the driver can carry, until they end or are cancelled.</summary>

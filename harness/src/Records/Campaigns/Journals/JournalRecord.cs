@@ -77,6 +77,9 @@ internal abstract record JournalRecord
 
         public bool IsBase { get; init; }
 
+        /// <summary>Whether the disk proves it, so that only a base could excuse it.</summary>
+        public bool IsProven { get; init; }
+
         /// <summary>Whether its trial tests nothing, so that no step can have expected it.</summary>
         public bool IsUnprovoked { get; init; }
 

@@ -21,9 +21,6 @@ internal static class NextStep
 
         if (result.Verdict == Verdict.Valid)
             return null;
-        if (result.Find<OpenSightings>()?.Items.FirstOrDefault() is { Next: { } unjudged }
-            && result.Find<OverdueStages>() is null)
-            return unjudged;
         if (result.IsFailure)
         {
             return new(
@@ -31,6 +28,9 @@ internal static class NextStep
                 "elastickv-jepsen doctor");
         }
 
+        if (result.Find<OpenSightings>()?.Items.FirstOrDefault() is { Next: { } unjudged }
+            && result.Find<OverdueStages>() is null)
+            return unjudged;
         var next = ChooseWithoutResult(result, problems.FindAll(item => item.Label != CampaignProblems.Warning));
         return next with { Text = $"Nothing is proven against this build, but it has not passed. {next.Text}" };
     }
