@@ -67,13 +67,16 @@ internal sealed class TrialStore(string? path, ReproFiles files)
         .LastOrDefault();
 
     /// <summary>Runs a reproduction and stores its result, unless load may have left it undecided.</summary>
-    /// <param name="isQuick">Whether to leave out the shortest lives of a bug that has a file too.</param>
+    /// <param name="isQuick">Whether a bug's file without its lives, or one run of its scenario, will do.</param>
     public async Task<ReproResult> TryAsync(Reproducer build, KnownIssue issue, bool isQuick, CancellationToken stop)
     {
         var began = build.Queue.Time.GetTimestamp();
         var file = isQuick ? files.FindRequests(issue) : null;
         var isPart = file is not null && issue.HasShortestLives;
         var tried = isPart ? issue with { Lives = [.. issue.Lives.Select(one => one with { Shortest = [] })] } : issue;
+
+        // Each further run of a scenario would hold up the command on every build that lacks the bug.
+        build = isQuick && !BugTrials.IsQuick(issue) ? build with { Repeat = 1 } : build;
         var result = await ShortageWatch.GuardAsync(
             end => file is { IsAdmin: true } && build.Template.Subject.Driver == RunSubject.ProcessDriver
                 ? RepeatLifeAsync(build with { Repeat = 1 }, tried, file.Rounds, end)
