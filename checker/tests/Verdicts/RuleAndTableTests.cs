@@ -29,6 +29,16 @@ internal sealed class RuleAndTableTests
     public Ruling Without_a_base_only_silence_must_recur(int shown, bool isRacy) =>
         Rule.Decide(new(Severity.Outage, EvidenceThreshold.Step, new(shown, 7), Base: null) { IsRacy = isRacy });
 
+    [TestCase(1, 5, ExpectedResult = Ruling.Alike)]
+    [TestCase(1, 6, ExpectedResult = Ruling.Once)]
+    [TestCase(0, 1, ExpectedResult = Ruling.Once)]
+    public Ruling Another_test_of_the_base_excuses_only_similar_damage(int shownElsewhere, int violations) =>
+        Rule.Decide(new(Severity.Grave, EvidenceThreshold.Run, new(0, 7), new Tally(0, 7))
+        {
+            First = new(1, 1, violations),
+            Elsewhere = new(shownElsewhere, 9, Findings: 2),
+        });
+
     [TestCase(Severity.Grave, ExpectedResult = Verdict.Unknown)]
     [TestCase(Severity.Outage, ExpectedResult = Verdict.Valid)]
     public Verdict A_race_explains_no_grave_sighting(Severity severity) =>

@@ -166,7 +166,7 @@ internal static class CommandLine
     }
 
     /// <summary>The journal's command reaches reports. An archive's address may have a password.</summary>
-    private static IEnumerable<string> LeaveOutSecrets(string[] args)
+    internal static IEnumerable<string> LeaveOutSecrets(string[] args)
     {
         for (var at = 0; at < args.Length; at++)
         {

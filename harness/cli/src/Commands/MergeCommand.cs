@@ -22,7 +22,7 @@ internal static class MergeCommand
 
     private const string Details = """
         A missing or unfinished shard makes the verdict unknown, unless another shard found a violation.
-        If a shard is there twice, the runs of both count. Shards of different campaigns or builds are refused.
+        If a shard is there twice, a failure in either stands. Shards of different campaigns or builds are refused.
         Exit codes: 0 valid, 1 invalid, 2 unknown; 255 if no run could be carried out.
 
         If GITHUB_STEP_SUMMARY is set, the summary is appended to that file.

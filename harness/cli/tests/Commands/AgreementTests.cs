@@ -69,6 +69,18 @@ internal sealed class AgreementTests : IDisposable
         }
     }
 
+    [Test]
+    public async Task The_lives_of_a_campaign_are_not_approved_beside_its_failing_run([Values("", "/")] string end)
+    {
+        var campaign = await StoreAsync("1", Edits.ChangedReply | Edits.FailingRun);
+        var lives = Directory.CreateDirectory(Path.Combine(campaign, "lives")).FullName;
+        File.Move(Path.Combine(campaign, TwinReport.FileName), Path.Combine(lives, TwinReport.FileName));
+
+        var run = await CommandLineRun.OfAsync("approve", lives + end, "--approved-changes", Approved);
+
+        Assert.That((run.Code, File.Exists(Approved)), Is.EqualTo((ExitCode.Invalid, false)), run.Output + run.Error);
+    }
+
     /// <summary>The log is of a comparison that was interrupted before its replays had proven the reuse.</summary>
     [Test]
     public async Task Nothing_is_approved_beside_a_grave_finding_that_is_still_open()

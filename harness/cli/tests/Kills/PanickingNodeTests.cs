@@ -7,6 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Kills;
 /// The reference node panics at one of its starts, and at no other. Only such a test finds a crash that no journal has.
 /// </summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Parallelizable(ParallelScope.Children)]
 [Category("Slow")]
 internal sealed class PanickingNodeTests : IDisposable
 {
@@ -62,13 +63,14 @@ internal sealed class PanickingNodeTests : IDisposable
         AssertNamed(resumed);
     }
 
+    /// <summary>Every row is sent whatever the duration, and S3 has the fewest.</summary>
     [Test]
     public async Task A_comparison_does_not_pass([Values(1, 2)] int start)
     {
         WriteNode(start);
 
         AssertNamed(await SuiteProcess.RunAsync(
-            "twins", "--protocol", "redis", "--duration", "1s", "--node-binary", Node, "--output", _folder.At("out")));
+            "twins", "--protocol", "s3", "--duration", "1s", "--node-binary", Node, "--output", _folder.At("out")));
     }
 
     [Test]

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Tests;
 
@@ -54,6 +55,23 @@ internal sealed class TrialStoreTests
         store.Add(Read(folder), new(Verdict.Invalid, "") { IsOtherFailure = true }, isWhole: true);
 
         Assert.That(store.Find(Read(folder))?.Verdict, Is.EqualTo(Verdict.Unknown));
+    }
+
+    [TestCase(true, ExpectedResult = Verdict.Unknown)]
+    [TestCase(false, ExpectedResult = Verdict.Valid)]
+    public async Task<Verdict> A_command_that_goes_on_from_stored_results_inherits_their_crashes(bool resumes)
+    {
+        using var folder = await CreateAsync();
+        using (var first = new CommandJournal([]))
+        {
+            (await OpenAsync(folder)).Keep(first, resumes: false);
+            first.Add(new JournalRecord.Sighting(SightingKind.Crash, "panic: nil", "panic: nil", "a test"));
+        }
+
+        using var second = new CommandJournal([]);
+        (await OpenAsync(folder)).Keep(second, resumes);
+
+        return second.Open.Verdict;
     }
 
     private static async Task<TestFolder> CreateAsync()

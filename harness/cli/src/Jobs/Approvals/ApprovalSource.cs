@@ -26,7 +26,7 @@ internal sealed record ApprovalSource(TwinReport Report, string? Harm)
         var all = stored.DecideBelow(path, unpacked).SelectMany(List)
             .Concat(places.Where(place => !IsInCampaign(place)).SelectMany(place => StoredCampaign.IsWhole(place)
                 ? List(stored.Decide(place))
-                : [ReadAlone(StoredComparison.Read(place, bugs, approved))]))
+                : [ReadAlone(StoredComparison.Read(place, bugs, approved), stored)]))
             .Where(one => one.Report.Baseline != TwinReport.Clear).ToList();
         var differing = all.Where(one => !one.Report.Differences.IsEmpty)
             .DistinctBy(one => (string.Join('\n', one.Report.ListApprovals()), one.Report.FindBroken()?.Cause))
@@ -53,10 +53,15 @@ internal sealed record ApprovalSource(TwinReport Report, string? Harm)
         new[] { result.Find<AnswersResult>(), result.Find<LivesResult>()?.Stored }.OfType<AnswersResult>()
             .Select(stage => new ApprovalSource(stage.Twins, result.Harm));
 
-    /// <summary>The merge of a release without journals has only the verdicts of its runs.</summary>
-    private static ApprovalSource ReadAlone(StoredComparison comparison)
+    /// <summary>A campaign's log of lives, or its folder of them, has the harm of that campaign.</summary>
+    private static ApprovalSource ReadAlone(StoredComparison comparison, StoredCampaign stored)
     {
         var report = comparison.DecideAlone();
+        var own = new DirectoryInfo(Path.Combine(".", report.Folder!));
+        if ((own.Name == LivesResult.Name ? own.Parent! : own).FullName is var around && StoredCampaign.IsWhole(around))
+            return new(report, report.FindHarm() ?? stored.Decide(around).Harm);
+
+        // The merge of a release without journals has only the verdicts of its runs.
         var runs = TopLevelJson.Read(Path.Combine(comparison.Place, "verdict.json"), "runs").GetValueOrDefault("runs");
         var hasFailed = runs.ValueKind == JsonValueKind.Array && runs.EnumerateArray().Any(
             run => run.TryGetProperty("verdict", out var name) && name.ValueEquals("invalid"));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -37,10 +38,11 @@ internal static class KilledRuns
             }
 
             // A crash just before the kill may be missing from the timeline.
-            var hasCauses = end?.Verdict?.Causes is [_, ..];
+            var hasStop = end?.Verdict?.Causes.Any(
+                cause => MechanismCatalogue.DisruptionOf(cause.Mechanism) == Disruption.Stop) == true;
             foreach (var one in seen[folder.Label])
             {
-                if (one.Kind == SightingKind.Exit || (one.Kind == SightingKind.Crash && hasCauses))
+                if (one.Kind == SightingKind.Exit || (one.Kind == SightingKind.Crash && hasStop))
                     trial.Judge(one.Key);
             }
 

@@ -99,9 +99,9 @@ internal static class StageViews
     private static TwinReport AddHarm(TwinReport report, TwinReport earlier)
     {
         var lost = earlier.Differences.Where(one => !report.Differences.Any(again => again.Cause == one.Cause
-            && (report.Fails(again)
+            && (report.Fails(again) || again.IsOld
                 ? again.Severity <= one.Severity
-                : again.IsOld || (again.IsApproved && one.Approval is not null))));
+                : again.IsApproved && one.Approval is not null)));
         return report with
         {
             Differences = [.. report.Differences, .. lost.Select(one => one with
