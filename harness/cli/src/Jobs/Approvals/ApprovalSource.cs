@@ -23,6 +23,7 @@ internal sealed record ApprovalSource(TwinReport Report, string? Harm)
         string path, List<string> places, string unpacked, LifeBugs? bugs, ApprovedChanges approved)
     {
         var stored = new StoredCampaign(bugs, approved, FaultCatalogue.All);
+        var named = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
         var all = stored.DecideBelow(path, unpacked).SelectMany(List)
             .Concat(places.Where(place => !IsInCampaign(place)).SelectMany(place => StoredCampaign.IsWhole(place)
                 ? List(stored.Decide(place))
@@ -44,7 +45,7 @@ internal sealed record ApprovalSource(TwinReport Report, string? Harm)
 
         // Those were decided with their campaign, whose lives are in a folder of their own.
         bool IsInCampaign(string place) => Directory.Exists(place)
-            && (HasOrder(place) || (place != path && HasOrder(Path.GetDirectoryName(place)!)));
+            && (HasOrder(place) || (place != named && HasOrder(Path.GetDirectoryName(place)!)));
 
         static bool HasOrder(string folder) => File.Exists(new CampaignFolder(folder, IsResumed: true).Order);
     }
