@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -13,13 +14,8 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <param name="Outcomes">Every attempt, in the order of time.</param>
 internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOutcome> Outcomes)
 {
-    /// <summary>
-    /// Caches the gaps, which reports read many times. An instance field would be copied by <c>with</c> and become
-    /// stale.
-    /// </summary>
-    private static readonly ConditionalWeakTable<CampaignResult, List<CampaignGap>> KnownGaps = [];
-    private static readonly ConditionalWeakTable<CampaignResult, List<StageReport>> KnownReports = [];
-    private static readonly ConditionalWeakTable<CampaignResult, List<CampaignObjection>> KnownObjections = [];
+    /// <summary>Reports read these many times. A field would be copied by <c>with</c>, and become stale.</summary>
+    private static readonly ConditionalWeakTable<CampaignResult, ConcurrentDictionary<Type, object>> Derived = [];
 
     /// <summary>Every attempt, in the order of time.</summary>
     public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes);
@@ -42,11 +38,11 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     /// </summary>
     internal ImmutableArray<IStageResult> Stages { get; init; } = [new FixedBugsResult([])];
 
-    internal List<StageReport> StageReports =>
-        KnownReports.GetValue(this, result => [.. result.Stages.Select(stage => stage.Describe(result))]);
+    internal List<StageReport> StageReports => Derive(() => Stages.Select(stage => stage.Describe(this)).ToList());
 
     /// <summary>The new causes by their <see cref="CauseSorting.Name"/>; null without a last good build.</summary>
-    internal Dictionary<string, SortedCause>? SortedCauses => Find<LastGoodResult>()?.Sort(Outcomes);
+    internal Dictionary<string, SortedCause>? SortedCauses =>
+        Find<LastGoodResult>() is { } lastGood ? Derive(() => lastGood.Sort(Outcomes)) : null;
 
     /// <summary>Summary lines that report the code coverage of a coverage build.</summary>
     public ImmutableArray<string> CodeCoverage { get; init; } = [];
@@ -85,8 +81,7 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     internal IEnumerable<Situation> Situations => Outcomes.SelectMany(outcome => outcome.Judgement?.Situations ?? []).Distinct();
 
     /// <summary>The features, faults and checks that no run tested.</summary>
-    public ImmutableArray<CampaignGap> Gaps =>
-        [.. KnownGaps.GetValue(this, result => [.. CampaignGap.Of(result.Campaign, result.Outcomes)])];
+    public ImmutableArray<CampaignGap> Gaps => Derive(() => CampaignGap.Of(Campaign, Outcomes));
 
     /// <summary>
     /// The overall verdict: the worst of the runs' and other checks'. At best unknown if nothing ran, a required run is
@@ -94,7 +89,7 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     /// </summary>
     public Verdict Verdict => Objections.Max(found => (Verdict?)found.Verdict) ?? Verdict.Valid;
 
-    public List<CampaignObjection> Objections => KnownObjections.GetValue(this, CampaignPolicy.Objections);
+    public List<CampaignObjection> Objections => Derive(() => CampaignPolicy.Objections(this));
 
     /// <summary>Names a failure that no approval can accept, or harm that is not ruled out; null for none.</summary>
     public string? Harm => Final.Where(run => run.Counted == Verdict.Invalid || IsHarmOpen(run))
@@ -109,6 +104,10 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
         Final.Any(final => ReferenceEquals(final.Entry, attempt.Entry))
             ? attempt.Run.Id
             : $"{attempt.Run.Id} (first attempt)";
+
+    /// <summary>Computes the value of a type once for this result.</summary>
+    internal T Derive<T>(Func<T> compute)
+        where T : notnull => (T)Derived.GetOrCreateValue(this).GetOrAdd(typeof(T), _ => compute());
 
     internal T? Find<T>() where T : class, IStageResult => Stages.OfType<T>().FirstOrDefault();
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
@@ -19,9 +18,6 @@ internal sealed record PromiseRow(
     ImmutableArray<CampaignOutcome> Runs,
     ImmutableArray<(string What, long Count)> Counts)
 {
-    /// <summary>Caches the rows of each result, since every report reads them.</summary>
-    private static readonly ConditionalWeakTable<CampaignResult, List<PromiseRow>> Tables = [];
-
     /// <summary>The ids of the confirmed issues that violate the guarantee, whether or not they occurred.</summary>
     public ImmutableArray<string> Issues { get; init; } = [];
 
@@ -56,9 +52,9 @@ internal sealed record PromiseRow(
             ? ListAll(result).RemoveAll(row => row.IsKept || !required.Contains(row.Promise.Id))
             : [];
 
-    public static ImmutableArray<PromiseRow> ListAll(CampaignResult result) => [.. Tables.GetValue(result, CreateAll)];
+    public static ImmutableArray<PromiseRow> ListAll(CampaignResult result) => result.Derive(() => CreateAll(result));
 
-    private static List<PromiseRow> CreateAll(CampaignResult result) =>
+    private static ImmutableArray<PromiseRow> CreateAll(CampaignResult result) =>
         [.. PromiseCatalogue.All.Select(promise => Create(promise, result)).OrderBy(row => row.Status)];
 
     private static PromiseRow Create(Promise promise, CampaignResult result)

@@ -39,7 +39,7 @@ internal static class OldCampaign
                 .With(hasPlan ? ReadRuns(folder, json) : OldShard.Read(folder, faults));
             journal = journal.With(ReadComparisons(journal, json))
                 .With(ReadStages(folder, json).OfType<JournalRecord>());
-            return journal.With(FindUnexplained(folder, Ledger.Decide([journal])));
+            return journal.With(FindUnexplained(folder, journal));
         }
         catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
         {
@@ -145,12 +145,19 @@ internal static class OldCampaign
     /// <summary>
     /// Those folders do not say which files they must have, so a lost one shows only in their verdict.
     /// </summary>
-    private static IEnumerable<JournalRecord> FindUnexplained(CampaignFolder folder, CampaignResult result)
+    private static IEnumerable<JournalRecord> FindUnexplained(CampaignFolder folder, StoredJournal journal)
     {
-        var name = TopLevelJson.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
+        var fields = TopLevelJson.Read(folder.Verdict, "verdict", "twins", LivesResult.Name);
+        var name = fields.GetValueOrDefault("verdict").ToString();
         var stored = name is "invalid" or "unknown" ? VerdictName.Parse(name) : new OldSummary(folder).Verdict;
-        var explained = result.Outcomes.Any(run => run.Sorted is not null) ? Verdict.Invalid : result.Verdict;
-        return stored > explained ? [new JournalRecord.Reported(stored.Value)] : [];
+        if (stored is null or Verdict.Valid)
+            return [];
+
+        // The sorting of a night's causes may change its verdict.
+        var result = Ledger.Decide([journal]);
+        var isSorted = result.Outcomes.Any(run => run.Sorted is not null)
+            && fields.Count - 1 <= journal.All<JournalRecord.Answered>().Count();
+        return !isSorted && stored > result.Verdict ? [new JournalRecord.Reported(stored.Value)] : [];
     }
 
     /// <summary>Returns null if the file is missing.</summary>

@@ -22,13 +22,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// Groups and sorts a campaign's causes: regressions first, then those without a known issue, then those new since
     /// the baseline, then by severity.
     /// </summary>
-    public static ImmutableArray<CampaignCause> Of(CampaignResult result) =>
-    [
-        .. from found in HarmOrder.SortCauses(ListByFrequency(result), one => one.Cause, result.Campaign.KnownIssues)
-           orderby found.Compared?.Status ?? CauseStatus.Shared, CauseIdentity.IsCovered(found.Cause),
-               found.Sorted?.Class, found.Status != New
-           select found,
-    ];
+    public static ImmutableArray<CampaignCause> Of(CampaignResult result) => result.Derive(() => Sort(result));
 
     /// <summary>The worst result of comparing the cause against a base build; null if not compared.</summary>
     public ComparedCause? Compared { get; init; }
@@ -58,6 +52,14 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>The cause's first evidence, prefixed with the preceding event.</summary>
     public string Evidence => (Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")
         + ShortText.OfProof(Cause.Proof ?? Cause.First.Message);
+
+    private static ImmutableArray<CampaignCause> Sort(CampaignResult result) =>
+    [
+        .. from found in HarmOrder.SortCauses(ListByFrequency(result), one => one.Cause, result.Campaign.KnownIssues)
+           orderby found.Compared?.Status ?? CauseStatus.Shared, CauseIdentity.IsCovered(found.Cause),
+               found.Sorted?.Class, found.Status != New
+           select found,
+    ];
 
     private static IEnumerable<CampaignCause> ListByFrequency(CampaignResult result) =>
         from outcome in result.Outcomes
