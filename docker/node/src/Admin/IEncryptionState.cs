@@ -29,6 +29,9 @@ public interface IEncryptionState
     /// </summary>
     KekWrapper? Kek { get; }
 
+    /// <summary>The data keys in memory, which can be compared without a call to the key service.</summary>
+    Keystore Keys { get; }
+
     /// <summary>Reads the sidecar from disk. Returns null if there is no file.</summary>
     /// <exception cref="EncryptionException">The file exists but is no valid sidecar.</exception>
     Sidecar? ReadSidecar();

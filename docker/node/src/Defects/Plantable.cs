@@ -29,6 +29,7 @@ internal abstract class Plantable(string name)
             {
                 Input = input => first.Input(input) is { } passed ? second.Input(passed) : null,
                 Batch = ready => second.Batch(first.Batch(ready)),
+                Ticks = due => second.Ticks(first.Ticks(due)),
             };
         },
     };

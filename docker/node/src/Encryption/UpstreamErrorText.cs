@@ -157,6 +157,7 @@ internal static class UpstreamErrorText
         ErrorFacts.Collision row =>
             $"writer-registry uint16 collision at dek_id={row.KeyId} (existing full_node_id=0x{row.Existing:x}, "
             + $"incoming=0x{row.Incoming:x}): {ApplyFailed}",
+        _ when root.InnerException is Keys.KeyServiceException error => $"kek-unwrap {kind} DEK: kek: {error.Message}",
         _ when root.Error is KekUnwrapFailed or Integrity =>
             $"kek-unwrap {kind} DEK: kek: AES-GCM Open: cipher: message authentication failed",
         _ when root.Error == KekNotConfigured =>

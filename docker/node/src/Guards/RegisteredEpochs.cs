@@ -4,34 +4,36 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Guards;
 
-/// <summary>
-/// Chooses the epoch of a member that joins without a sidecar, from the writer registry in its first snapshot.
-/// </summary>
+/// <summary>Chooses the epoch of a member that has lost its sidecar, from the writer registry in a snapshot.</summary>
 internal static class RegisteredEpochs
 {
+    /// <inheritdoc cref="After"/>
+    public static ushort FirstUnused(FsmSnapshot snapshot, NodeIdentity node) =>
+        After(List(snapshot, node).Select(row => row.LastSeenEpoch).DefaultIfEmpty().Max());
+
     /// <summary>
     /// Returns a nonce epoch that the node has not used: its highest registered epoch plus two. An earlier process may
     /// have used the epoch in between without registering it.
     /// </summary>
     /// <exception cref="Encryption.EncryptionException">The node's epochs are exhausted.</exception>
-    public static ushort FirstUnused(FsmSnapshot snapshot, NodeIdentity node)
+    public static ushort After(ushort highest) => LocalEpochs.Recover(LocalEpochs.Recover(highest, null), null);
+
+    public static List<WriterRow> List(FsmSnapshot snapshot, NodeIdentity node)
     {
-        var finder = new Finder(node.Id16);
+        var finder = new Finder(node.Id16, []);
         FsmSnapshotReader.Scan(snapshot, ref finder);
-        return LocalEpochs.Recover(LocalEpochs.Recover(finder.Highest, null), null);
+        return finder.Rows;
     }
 
-    private struct Finder(ushort nodeId16) : IRowVisitor
+    private readonly record struct Finder(ushort NodeId16, List<WriterRow> Rows) : IRowVisitor
     {
-        public ushort Highest { get; private set; }
-
         public bool Visit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
         {
             if (!key.StartsWith(WriterRow.Prefix))
                 return key.SequenceCompareTo(WriterRow.Prefix) < 0;
             var row = WriterRow.Decode(key, value);
-            if ((ushort)row.FullNodeId == nodeId16)
-                Highest = Math.Max(Highest, row.LastSeenEpoch);
+            if ((ushort)row.FullNodeId == NodeId16)
+                Rows.Add(row);
             return true;
         }
     }

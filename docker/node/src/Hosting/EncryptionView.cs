@@ -24,6 +24,8 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
 
     public KekWrapper? Kek => cipher?.Kek;
 
+    public Keystore Keys => cipher?.Keys ?? new Keystore();
+
     /// <summary>
     /// Reads the sidecar. In the upstream profile, a process that uses raft epoch 0 reports 0 even if the file holds a
     /// higher epoch.

@@ -103,7 +103,7 @@ internal sealed class GroupHost : IAsyncDisposable
             ? new SnapshotReception(Engine.Group.ReceiveSnapshot, Engine.Cipher, members, node.Rpc, node.Seams)
             : new SnapshotReception(Engine.Group.ReceiveSnapshot, null, members, node.Rpc, node.Seams)
             {
-                Admit = keys.AdmitsSnapshotAsync,
+                Admit = (leader, token) => node.Seams.AdmitsGroupSnapshot(keys, leader, token),
             };
         return new PeerTransport(
             Engine.Identity,

@@ -48,6 +48,7 @@ public sealed class NodeHost : IAsyncDisposable
     private readonly HttpEndpoint? _metrics;
     private readonly StartupRotation? _startupRotation;
     private readonly Task _stopped;
+    private readonly NodeSeams _seams;
     private readonly CancellationTokenSource _stop = new();
     private Task _joining = Task.CompletedTask;
     private Task _recovering = Task.CompletedTask;
@@ -61,7 +62,7 @@ public sealed class NodeHost : IAsyncDisposable
         _groups.Add(new GroupHost(options, parts, null, seams.RegistersAtOnce ? () => _registrar?.WakeIfChanged() : () => { }));
         foreach (var other in options.PerGroup.Skip(1))
             _groups.Add(new GroupHost(other, parts, _groups[0], () => { }));
-        Consensus = _groups[0].Consensus;
+        (Consensus, _seams) = (_groups[0].Consensus, seams);
         Ended = _stopped = Task.WhenAny(_groups.Select(group => group.Engine.Ended)).Unwrap();
         _registrar = CreateRegistrar(parts);
         _coordinator = _groups.Count > 1 ? CreateCoordinator(options, parts) : null;
@@ -74,12 +75,7 @@ public sealed class NodeHost : IAsyncDisposable
             MapAdminServices(group, _admins[^1], view, time);
         }
 
-        if (options.RotatesOnStartup && seams.Start.RotatesIfAsked && Cipher is { } rotating)
-        {
-            _startupRotation = new StartupRotation(rotating, Consensus, _admins[0].Rotation, log, time);
-            _admins[0].IsStartupRotationPending = () => _startupRotation.IsPending;
-        }
-
+        _startupRotation = CreateStartupRotation(options, parts);
         var redis = new RedisServerOptions
         {
             Address = options.RedisAddress,
@@ -199,6 +195,16 @@ public sealed class NodeHost : IAsyncDisposable
         }
     }
 
+    /// <summary>
+    /// Begins a graceful stop with the given handover. A stopping node that is elected no longer rotates its keys.
+    /// </summary>
+    internal async Task BeginStopAsync(Func<Task> handOver)
+    {
+        if (_startupRotation is not null)
+            await _startupRotation.CancelAsync();
+        await _seams.HandOver(_groups[0].Options, Cipher, handOver);
+    }
+
     /// <summary>Closes every port but those of the Raft groups.</summary>
     internal async Task CloseClientPortsAsync()
     {
@@ -238,6 +244,19 @@ public sealed class NodeHost : IAsyncDisposable
             // Not the wall clock, which may jump.
             Due = () => parts.Seams.Registrations(cipher, Consensus.Status, parts.Time.GetElapsedTime(0)),
         };
+
+    private StartupRotation? CreateStartupRotation(NodeOptions options, NodeParts parts)
+    {
+        if (!options.RotatesOnStartup || !parts.Seams.Start.RotatesIfAsked || Cipher is not { } cipher)
+            return null;
+        var rotation = new StartupRotation(cipher, Consensus, _admins[0].Rotation, parts.Log, parts.Time)
+        {
+            CountsFromLeadership = options.Profile == NodeProfile.Upstream,
+            ServiceFailed = error => parts.Seams.Start.RotationFailed(options.RaftId, error, parts.Log),
+        };
+        _admins[0].IsStartupRotationPending = () => rotation.IsPending;
+        return rotation;
+    }
 
     private Coordinator CreateCoordinator(NodeOptions options, NodeParts parts) => new(
         _groups.Select(group => parts.Seams.Shard(group.Shard)).ToDictionary(shard => shard.Id),

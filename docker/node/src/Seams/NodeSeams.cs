@@ -12,6 +12,7 @@ using Elastickv.Node.Raft;
 using Elastickv.Node.Redis.Configuration;
 using Elastickv.Node.Redis.Requests;
 using Elastickv.Node.Shards;
+using Elastickv.Node.Snapshots;
 using Elastickv.Node.StateMachine;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Storage.Mvcc;
@@ -160,6 +161,16 @@ internal sealed record NodeSeams
     /// <summary>Wraps the receiver of peer messages for a non-default Raft group.</summary>
     public Func<KeyGate, IPeerReceiver, IPeerReceiver> GroupMessages { get; init; } =
         (keys, group) => keys.Guard(group);
+
+    /// <summary>Decides from its sender's address whether a non-default group may install a snapshot now.</summary>
+    public Func<KeyGate, string, CancellationToken, Task<bool>> AdmitsGroupSnapshot { get; init; } =
+        (keys, leader, cancellationToken) => keys.AdmitsSnapshotAsync(leader, cancellationToken);
+
+    /// <summary>A hook with which a defect can halt a non-default group before it installs a snapshot.</summary>
+    public Action<FsmSnapshot, NodeCipher?> CheckGroupSnapshot { get; init; } = (_, _) => { };
+
+    /// <summary>Runs the handover of leadership with which upstream's graceful stop begins.</summary>
+    public Func<NodeOptions, NodeCipher?, Func<Task>, Task> HandOver { get; init; } = (_, _, handOver) => handOver();
 
     /// <summary>Wraps each shard that the transaction coordinator uses.</summary>
     public Func<IShard, IShard> Shard { get; init; } = shard => shard;

@@ -1,5 +1,7 @@
 using Elastickv.Node.Configuration;
+using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
+using Elastickv.Node.Logging;
 using Elastickv.Node.Snapshots;
 using Elastickv.Node.Storage.Rows;
 using Elastickv.Node.Wal;
@@ -29,6 +31,9 @@ internal sealed record StartSteps
 
     /// <summary>Whether startup compares a sidecar's nonce epochs with the registry and the log.</summary>
     public Func<Sidecar, bool> ChecksEpochs { get; init; } = _ => true;
+
+    /// <summary>Whether a follower looks for its earlier epochs in the entries that it has missed.</summary>
+    public bool ReadsPastEpochs { get; init; } = true;
 
     /// <summary>Whether startup persists the incremented nonce epochs before its remaining safety checks.</summary>
     public bool RaisesEpochsEarly { get; init; }
@@ -60,4 +65,7 @@ internal sealed record StartSteps
 
     /// <summary>Whether <c>--encryption-rotate-on-startup</c> takes effect.</summary>
     public bool RotatesIfAsked { get; init; } = true;
+
+    /// <summary>Gets the raft id if the key service fails that rotation. An exception ends the retries.</summary>
+    public Action<string, KeyServiceException, NodeLog> RotationFailed { get; init; } = (_, _, _) => { };
 }

@@ -31,6 +31,15 @@ internal sealed record AdminSteps
     /// <summary>Finds the existing key with a rotation's requested id; null if the id is free.</summary>
     public Func<Sidecar, uint, SidecarKey?> KeyInUse { get; init; } = (sidecar, id) => sidecar.Keys.GetValueOrDefault(id);
 
+    /// <summary>Whether a rotation is refused if another id already has its key.</summary>
+    public bool RequiresNewKey { get; init; } = true;
+
+    /// <summary>Whether an identical repeat of a rotation is proposed, instead of answered from the sidecar.</summary>
+    public bool ProposesRepeats { get; init; }
+
+    /// <summary>Runs the checks of a rotation's key, which call the key service.</summary>
+    public Action<Action> CheckRotation { get; init; } = check => check();
+
     /// <summary>Wraps the state used to validate a joining member.</summary>
     public Func<IEncryptionState, IEncryptionState> Admitting { get; init; } = state => state;
 

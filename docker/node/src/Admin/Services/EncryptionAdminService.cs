@@ -41,10 +41,7 @@ public sealed class EncryptionAdminService : IDisposable
         {
             ChecksMemberIds = steps.ChecksMemberIds,
         };
-        _rotate = new RotateMethod(state, _gate, proposer, writers, steps.KeyInUse)
-        {
-            ChecksKey = !steps.ProposesUnchecked,
-        };
+        _rotate = new RotateMethod(state, _gate, proposer, writers, steps);
         _register = new RegisterMethod(state, _gate, proposer, writers, probe, steps);
         _cutovers = new CutoverMethods(state, _gate, proposer, cutover, writers, steps.Patience);
         _rewrap = new RewrapMethod(state, _gate, proposer, capability) { Polls = steps.PollsForRewrap };

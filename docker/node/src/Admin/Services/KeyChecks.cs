@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Elastickv.Node.Encryption;
 using Elastickv.Node.Encryption.Keys;
 using Elastickv.Node.Encryption.Sidecars;
@@ -27,14 +26,14 @@ internal static class KeyChecks
     }
 
     /// <summary>
-    /// Rejects key bytes already in the sidecar. Two ids for one key would reuse nonces, since counters are
+    /// Rejects key bytes that another id has. Two ids for one key would reuse nonces, since counters are
     /// independent.
     /// </summary>
-    public static void RequireNew(KekWrapper kek, byte[] dataKey, Sidecar sidecar)
+    public static void RequireNew(uint newId, byte[] dataKey, Keystore keys)
     {
-        foreach ((uint id, SidecarKey key) in sidecar.Keys)
+        foreach ((uint id, DataKey key) in keys.All)
         {
-            if (CryptographicOperations.FixedTimeEquals(kek.Unwrap(key.Wrapped.AsSpan()), dataKey))
+            if (id != newId && key.HasBytes(dataKey))
                 throw Refusals.FailedPrecondition($"the new DEK is the one of key_id {id}; make a new one");
         }
     }

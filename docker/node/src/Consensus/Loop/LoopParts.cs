@@ -1,5 +1,6 @@
 using Elastickv.Node.Consensus.Membership;
 using Elastickv.Node.Consensus.Proposals;
+using Elastickv.Node.Guards;
 using Elastickv.Node.Logging;
 using Elastickv.Node.Raft;
 using Elastickv.Node.Snapshots;
@@ -42,6 +43,9 @@ internal sealed record LoopParts
 
     /// <summary>The re-encryption steps; null if encryption is disabled.</summary>
     public required RewriteSteps? Rewrite { get; init; }
+
+    /// <summary>Null if encryption is disabled, and in a group that does not change the keys.</summary>
+    public PastEpochs? PastEpochs { get; init; }
 
     public required VersionCollector Collector { get; init; }
 

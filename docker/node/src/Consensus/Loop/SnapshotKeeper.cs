@@ -146,7 +146,7 @@ internal sealed class SnapshotKeeper(
         {
             // A wiped member may have sealed values before. Only its rows in the snapshot tell under which epochs.
             if (tuning.SnapshotsForNewcomers && !cipher.Sidecar.IsBootstrapped && state.AppliedIndex == 0)
-                cipher.BeginEpoch(
+                cipher.RaiseEpochs(
                     RegisteredEpochs.FirstUnused(received, cipher.Identity), leader.RaftEnvelopeCutoverIndex != 0);
             SidecarCatchUp.Apply(cipher, leader);
         }

@@ -15,6 +15,8 @@ internal abstract class EncryptionStateDecorator(IEncryptionState state) : IEncr
 
     public virtual KekWrapper? Kek => state.Kek;
 
+    public Keystore Keys => state.Keys;
+
     public virtual EncryptionCounters Counters => state.Counters;
 
     public virtual Sidecar? ReadSidecar() => state.ReadSidecar();

@@ -65,5 +65,14 @@ internal static class UpstreamNodeDefects
         new UnregisteredLeader(),
         new CollidingMemberOmitted(),
         new IndexReadLate(),
+        new OldKeyRotatedIn(),
+        new LeaseBehindCutover(),
+        new OutageHaltsRotation(),
+        new StartupRotationGivenUp(),
+        new SignalEndsRegistration(),
+        new RepeatMovesCheckpoint(),
+        new SnapshotOvertakesKey(),
+        new ReplayRepeatsNonces(),
+        new EveryKeyUnwrapped(),
     ];
 }

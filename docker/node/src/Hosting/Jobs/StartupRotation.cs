@@ -2,6 +2,7 @@ using Elastickv.Node.Admin.Services;
 using Elastickv.Node.Configuration;
 using Elastickv.Node.Consensus;
 using Elastickv.Node.Encryption.Keys;
+using Elastickv.Node.Encryption.Sidecars;
 using Elastickv.Node.Logging;
 using Elastickv.Node.StateMachine.Rollout;
 using Elastickv.Node.Transport.Rpc;
@@ -17,13 +18,26 @@ namespace Elastickv.Node.Hosting.Jobs;
 internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, RotateMethod rotate, NodeLog log, TimeProvider time) : IAsyncDisposable
 {
     private static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan LeadershipPoll = TimeSpan.FromMilliseconds(20);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _admitted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task _run = Task.CompletedTask;
 
+    /// <summary>The sidecar whose active keys are to be replaced; null until that is known.</summary>
+    private Sidecar? _outdated;
+
     /// <summary>
-    /// Whether a key still awaits its startup rotation, which blocks other key changes on the leader.
+    /// Whether the node replaces the keys that are active when it first leads, as upstream does, instead of those with
+    /// which it started.
+    /// </summary>
+    public bool CountsFromLeadership { get; init; }
+
+    /// <summary>Called before an attempt that the key service failed is repeated. An exception ends the job.</summary>
+    public required Action<KeyServiceException> ServiceFailed { get; init; }
+
+    /// <summary>
+    /// Whether a key still awaits its startup rotation, which blocks other key changes. Only a leader may ask.
     /// </summary>
     public bool IsPending => Pending().Any();
 
@@ -42,6 +56,8 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
         _admitted.TrySetResult();
     }
 
+    public Task CancelAsync() => _stop.CancelAsync();
+
     public async ValueTask DisposeAsync()
     {
         _admitted.TrySetCanceled(CancellationToken.None);
@@ -52,15 +68,31 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
 
     private async Task RunAsync()
     {
-        while (Pending().Cast<Purpose?>().FirstOrDefault() is { } purpose && !_stop.IsCancellationRequested)
+        while (CountsFromLeadership && !_stop.IsCancellationRequested && !await ConfirmLeadershipAsync())
+            await Task.Delay(LeadershipPoll, time, _stop.Token).ContinueWith(_ => { }, TaskScheduler.Default);
+        while (!_stop.IsCancellationRequested && Pending().Cast<Purpose?>().FirstOrDefault() is { } purpose)
         {
             if (!consensus.Status.IsLeader || !await TryRotateAsync(purpose))
                 await Task.Delay(Retry, time, _stop.Token).ContinueWith(_ => { }, TaskScheduler.Default);
         }
     }
 
-    private IEnumerable<Purpose> Pending() => new[] { Purpose.Storage, Purpose.Raft }
-        .Where(purpose => cipher.AtStart.Active(purpose) is not 0 and var active && cipher.Sidecar.Active(purpose) == active);
+    /// <summary>Returns true once this node leads and has applied the key changes of earlier leaders.</summary>
+    private async Task<bool> ConfirmLeadershipAsync()
+    {
+        if (!consensus.Status.IsLeader)
+            return false;
+        Task fence = consensus.ReadFenceAsync(_stop.Token);
+        await fence.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return fence.IsCompletedSuccessfully;
+    }
+
+    private IEnumerable<Purpose> Pending()
+    {
+        Interlocked.CompareExchange(ref _outdated, CountsFromLeadership ? cipher.Sidecar : cipher.AtStart, null);
+        return new[] { Purpose.Storage, Purpose.Raft }.Where(purpose =>
+            _outdated.Active(purpose) is not 0 and var active && cipher.Sidecar.Active(purpose) == active);
+    }
 
     private async Task<bool> TryRotateAsync(Purpose purpose)
     {
@@ -84,6 +116,8 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
         }
         catch (Exception e) when (e is RpcException or KeyServiceException or OperationCanceledException)
         {
+            if (e is KeyServiceException failure)
+                ServiceFailed(failure);
             return false;
         }
     }

@@ -36,7 +36,7 @@ internal sealed class UpstreamStop(NodeLog log, TimeProvider time)
     {
         var options = host.Groups[0].Options;
         if (await Task.WhenAny(host.Ended, Requested) == Requested)
-            await Task.WhenAll(host.Groups.Select(HandOverAsync));
+            await host.BeginStopAsync(() => Task.WhenAll(host.Groups.Select(HandOverAsync)));
 
         var halt = host.Ended.Exception?.InnerException;
         if (halt is not null && UpstreamExit.Panic(halt) is { } panic)
@@ -58,7 +58,7 @@ internal sealed class UpstreamStop(NodeLog log, TimeProvider time)
 
     private async Task HandOverAsync(GroupHost group)
     {
-        var (consensus, id) = (group.Consensus, group.Options.GroupId);
+        var (consensus, id) = (group.Engine.Group, group.Options.GroupId);
         using var timeout = new CancellationTokenSource(HandoverTimeout, time);
         while (consensus.Status.IsLeader && !timeout.IsCancellationRequested)
         {

@@ -42,6 +42,9 @@ public sealed record CipherParts
     /// </summary>
     internal bool RegistersEarly { get; init; } = true;
 
+    /// <summary>Whether a failure of the key service delays an entry, instead of halting the replica.</summary>
+    internal bool WaitsForKeyService { get; init; } = true;
+
     /// <summary>The write limit per key and process.</summary>
     public ulong WriteCeiling { get; init; } = NonceFactory.DefaultCeiling;
 

@@ -52,6 +52,17 @@ internal sealed class FakeCluster : IConsensus, IEncryptionState, ICapabilityPro
 
     public KekWrapper? Kek { get; set; }
 
+    public Keystore Keys
+    {
+        get
+        {
+            var keys = new Keystore();
+            foreach (var (id, key) in (ReadSidecar() ?? Sidecar.Empty).Keys)
+                keys.Set(id, ClusterKek.Unwrap(key.Wrapped.AsSpan()));
+            return keys;
+        }
+    }
+
     public Sidecar? Stored { get; set; }
 
     public EncryptionException? SidecarError { get; set; }

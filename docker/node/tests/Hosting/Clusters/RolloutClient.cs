@@ -32,10 +32,13 @@ internal sealed class RolloutClient(TestCluster cluster) : IDisposable
     public Task EnableRaftAsync() => UntilDoneAsync((leader, admin) => admin.EnableRaftEnvelopeAsync(
         new EnableRaftEnvelopeRequest { ProposerNodeId = IdOf(leader), ProposerLocalEpoch = EpochOf(leader, Purpose.Raft) }, CancellationToken.None));
 
-    public Task RotateAsync(Purpose purpose, uint newId)
+    public Task RotateAsync(Purpose purpose, uint newId) => PrepareRotation(purpose, newId)();
+
+    /// <summary>Returns a rotation that sends the same wrapped key each time that it is run.</summary>
+    public Func<Task> PrepareRotation(Purpose purpose, uint newId)
     {
         var wrapped = NewKey(newId);
-        return UntilDoneAsync((leader, admin) => admin.RotateAsync(
+        return () => UntilDoneAsync((leader, admin) => admin.RotateAsync(
             new RotateDEKRequest
             {
                 Purpose = (RotateDEKRequest.Types.Purpose)purpose,
