@@ -13,7 +13,7 @@ internal static class Drivers
         {
             var served = service is null ? options : options with
             {
-                Tuning = options.Tuning with { KekUri = service.KekUri },
+                Tuning = service.Configure(options.Tuning, options.NodeCount),
                 Environment = await service.OpenGateAsync(IPAddress.Loopback),
             };
             return await ProcessCluster.CreateAsync(served, TimeProvider.System, stop);
@@ -24,7 +24,7 @@ internal static class Drivers
         {
             var served = service is null ? options : options with
             {
-                Tuning = options.Tuning with { KekUri = service.KekUri },
+                Tuning = service.Configure(options.Tuning, options.NodeCount),
                 OpenService = service.OpenGateAsync,
             };
             return await DockerCluster.CreateAsync(served, TimeProvider.System, stop);

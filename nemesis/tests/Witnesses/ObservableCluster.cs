@@ -129,6 +129,10 @@ internal sealed class ObservableCluster : IDisposable
 
         public long Affected => State == KeyServiceState.Up ? 0 : 1;
 
+        public TimeSpan Delay { get; set; }
+
+        public long CountCalls(string node) => Affected;
+
         Task IKeyServiceGate.RotateKeyAsync() => Task.CompletedTask;
     }
 }

@@ -23,7 +23,7 @@ internal sealed partial class ClusterShapeTests : IDisposable
     [TestCase("rollout --faults scatter-leaders", "--groups")]
     [TestCase("rollout --faults upgrade-node", "--upgrade-from")]
     [TestCase("rollout --upgrade-from no/such/node", "is not a file")]
-    [TestCase("rollout --kek-service azure", "use vault, aws or gcp")]
+    [TestCase("rollout --kek-service azure", "use vault, aws, gcp or transit")]
     [TestCase("rollout --kek-service gcp --no-encryption", "needs encryption")]
     [TestCase("scenario cold-restore --kek-service gcp", "KEK file")]
     public async Task An_impossible_combination_is_refused_before_anything_starts(string line, string reason)
@@ -67,7 +67,7 @@ internal sealed partial class ClusterShapeTests : IDisposable
     }
 
     [GeneratedRegex(
-        "(?<=^(VAULT_TOKEN|AWS_SECRET_ACCESS_KEY|ELASTICKV_GCP_KMS_TOKEN)=)[0-9a-f]{32}$",
+        "(?<=^(VAULT_TOKEN|AWS_SECRET_ACCESS_KEY|ELASTICKV_GCP_KMS_TOKEN)=)[0-9a-f]{32}(?=(\\.n\\d)?$)",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture,
         60_000)]
     private static partial Regex Token();

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Google.Cloud.Kms.V1;
 using Google.Protobuf;
 using Grpc.Core;
@@ -10,28 +9,24 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
 {
     public const string KeyName = "projects/jepsen/locations/global/keyRings/elastickv/cryptoKeys/kek";
 
-    private const int NonceSize = 12, TagSize = 16;
-
     /// <summary>
     /// The size of a dummy key version header, which makes ciphertexts longer than those wrapped with a KEK file.
     /// </summary>
     private const int HeaderSize = 8;
 
-    private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
-    private long _version = 1;
+    private readonly VersionedKey _key = new();
 
     public override Task<CryptoKeyVersion> CreateCryptoKeyVersion(
         CreateCryptoKeyVersionRequest request, ServerCallContext context)
     {
         Authorize(context, request.Parent);
-        return Task.FromResult(new CryptoKeyVersion { Name = NameVersion(Interlocked.Increment(ref _version)) });
+        return Task.FromResult(new CryptoKeyVersion { Name = NameVersion(_key.Rotate()) });
     }
 
     public override Task<EncryptResponse> Encrypt(EncryptRequest request, ServerCallContext context)
     {
         Authorize(context, request.Name);
-        var version = Interlocked.Read(ref _version);
-        var header = BitConverter.GetBytes(version);
+        var version = _key.Latest;
         var response = new EncryptResponse
         {
             Name = NameVersion(version),
@@ -39,11 +34,8 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
             VerifiedAdditionalAuthenticatedDataCrc32C =
                 Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C),
         };
-        var (nonce, body, tag) =
-            (RandomNumberGenerator.GetBytes(NonceSize), new byte[request.Plaintext.Length], new byte[TagSize]);
-        using var cipher = new AesGcm(HMACSHA256.HashData(_key, header), TagSize);
-        cipher.Encrypt(nonce, request.Plaintext.Span, body, tag, request.AdditionalAuthenticatedData.Span);
-        response.Ciphertext = ByteString.CopyFrom((byte[])[.. header, .. nonce, .. body, .. tag]);
+        var encrypted = _key.Encrypt(version, request.Plaintext.Span, request.AdditionalAuthenticatedData.Span);
+        response.Ciphertext = ByteString.CopyFrom((byte[])[.. BitConverter.GetBytes(version), .. encrypted]);
         response.CiphertextCrc32C = GcpKmsClient.Crc32C(response.Ciphertext);
         return Task.FromResult(response);
     }
@@ -53,25 +45,14 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
         Authorize(context, request.Name);
         Verify(request.Ciphertext, request.CiphertextCrc32C);
         Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C);
-        try
-        {
-            var bytes = request.Ciphertext.Span[HeaderSize..];
-            var plain = new byte[bytes[NonceSize..^TagSize].Length];
-            using var cipher = new AesGcm(HMACSHA256.HashData(_key, request.Ciphertext.Span[..HeaderSize]), TagSize);
-            cipher.Decrypt(
-                bytes[..NonceSize],
-                bytes[NonceSize..^TagSize],
-                bytes[^TagSize..],
-                plain,
-                request.AdditionalAuthenticatedData.Span);
-            var plaintext = ByteString.CopyFrom(plain);
-            return Task.FromResult(
-                new DecryptResponse { Plaintext = plaintext, PlaintextCrc32C = GcpKmsClient.Crc32C(plaintext) });
-        }
-        catch (Exception e) when (e is AuthenticationTagMismatchException or ArgumentOutOfRangeException)
-        {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, "the ciphertext is invalid"));
-        }
+        var bytes = request.Ciphertext.Span;
+        var plain = bytes.Length < HeaderSize
+            ? null
+            : _key.Decrypt(BitConverter.ToInt64(bytes), bytes[HeaderSize..], request.AdditionalAuthenticatedData.Span);
+        var plaintext = ByteString.CopyFrom(
+            plain ?? throw new RpcException(new Status(StatusCode.InvalidArgument, "the ciphertext is invalid")));
+        return Task.FromResult(
+            new DecryptResponse { Plaintext = plaintext, PlaintextCrc32C = GcpKmsClient.Crc32C(plaintext) });
     }
 
     /// <summary>Throws if an optional CRC32C checksum is wrong. Returns whether one was supplied.</summary>

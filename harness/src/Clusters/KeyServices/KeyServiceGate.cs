@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -11,8 +12,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 /// <summary>An HTTP proxy in front of a key service that can drop, delay or deny requests.</summary>
 internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
 {
-    private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(400);
-
+    private readonly ConcurrentDictionary<string, long> _calls = new(StringComparer.Ordinal);
     private readonly HttpClient _backend = new(new SocketsHttpHandler { UseProxy = false });
     private WebApplication _server = null!;
     private volatile KeyServiceState _state;
@@ -27,6 +27,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
             Interlocked.Exchange(ref _affected, 0);
         }
     }
+
+    public TimeSpan Delay { get; set; } = TimeSpan.FromMilliseconds(400);
 
     public Func<Task>? Rotate { get; set; }
 
@@ -49,6 +51,12 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         HttpProtocols.Http2,
         services => services.AddSingleton(emulator).AddGrpc(),
         gate => gate._server.MapGrpcService<GcpKmsEmulator>());
+
+    /// <summary>Starts a proxy that hosts the emulator of Vault's transit engine in-process.</summary>
+    public static Task<KeyServiceGate> OpenAsync(IPAddress address, TransitEmulator emulator) =>
+        OpenAsync(address, HttpProtocols.Http1, _ => { }, gate => gate._server.Run(emulator.ServeAsync));
+
+    public long CountCalls(string node) => _calls.GetValueOrDefault(node);
 
     Task IKeyServiceGate.RotateKeyAsync() => Rotate!();
 
@@ -76,6 +84,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
     {
         var state = _state;
         Interlocked.Increment(ref _affected);
+        if (TransitEmulator.FindCaller(context.Request) is { } node)
+            _calls.AddOrUpdate(node, 1, (_, count) => count + 1);
         if (state == KeyServiceState.Down)
         {
             context.Abort();

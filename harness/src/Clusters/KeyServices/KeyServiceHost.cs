@@ -18,21 +18,23 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     /// </summary>
     internal const string TokenFile = "kek-token";
 
-    private const string Region = "us-east-1";
+    private const string Region = "us-east-1", TransitUri = $"{VaultTransitClient.Scheme}://{TransitEmulator.Target}";
 
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     private readonly KeyServiceKind _kind;
     private readonly string _token = RandomNumberGenerator.GetHexString(32, lowercase: true);
-    private readonly GcpKmsEmulator _emulator;
+    private readonly GcpKmsEmulator _kms;
+    private readonly TransitEmulator _transit;
     private readonly ProcessRegistry _registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
     private ChildProcess? _process;
     private KeyServiceGate? _own;
     private KeyServiceGate? _gate;
     private string _url = "";
 
-    private KeyServiceHost(KeyServiceKind kind) => (_kind, _emulator) = (kind, new GcpKmsEmulator(_token));
+    private KeyServiceHost(KeyServiceKind kind) =>
+        (_kind, _kms, _transit) = (kind, new GcpKmsEmulator(_token), new TransitEmulator(_token));
 
     /// <summary>
     /// Environment variables that keep a node from reaching any key service or searching for credentials. They point to
@@ -61,7 +63,8 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     {
         if (FindMissingProgram(kind) is { } missing)
             throw new ClusterException(
-                $"the key service needs {missing} on the PATH: install it, for example from conda-forge");
+                $"the key service needs {missing} on the PATH: install it, for example from conda-forge, "
+                + "or use --kek-service transit");
         var host = new KeyServiceHost(kind);
         try
         {
@@ -75,6 +78,17 @@ internal sealed class KeyServiceHost : IAsyncDisposable
         }
     }
 
+    /// <summary>Gives the nodes the service's URI, and their own tokens if the service tells them apart.</summary>
+    public NodeTuning Configure(NodeTuning tuning, int nodes) => tuning with
+    {
+        KekUri = KekUri,
+        Optional = _kind != KeyServiceKind.Transit ? tuning.Optional : tuning.Optional.AddRange(
+            from node in NodeIds.All(nodes)
+            let variables = ImmutableSortedDictionary<string, string>.Empty
+                .Add(VaultTransitClient.TokenVariable, _transit.CreateToken(node))
+            select new NodeOptions([node], [], variables)),
+    };
+
     public KeyServiceClient Connect() => KeyServiceClient.Open(KekUri, NodeVariables.GetValueOrDefault);
 
     /// <summary>
@@ -83,9 +97,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     /// </summary>
     public async Task<ImmutableDictionary<string, string>> OpenGateAsync(IPAddress address)
     {
-        _gate = await (_kind == KeyServiceKind.Gcp
-            ? KeyServiceGate.OpenAsync(address, _emulator)
-            : KeyServiceGate.OpenAsync(address, _url));
+        _gate = await OpenAsync(address);
         _gate.Rotate = () => Connect().RotateAsync();
         return VariablesFor(_kind, _gate.Url, _token);
     }
@@ -131,13 +143,20 @@ internal sealed class KeyServiceHost : IAsyncDisposable
         return socket.Connected;
     }
 
+    private Task<KeyServiceGate> OpenAsync(IPAddress address) => _kind switch
+    {
+        KeyServiceKind.Gcp => KeyServiceGate.OpenAsync(address, _kms),
+        KeyServiceKind.Transit => KeyServiceGate.OpenAsync(address, _transit),
+        _ => KeyServiceGate.OpenAsync(address, _url),
+    };
+
     private async Task<string> StartServiceAsync(CancellationToken cancellationToken)
     {
-        if (_kind == KeyServiceKind.Gcp)
+        if (ProgramOf(_kind) is null)
         {
-            _own = await KeyServiceGate.OpenAsync(IPAddress.Loopback, _emulator);
+            _own = await OpenAsync(IPAddress.Loopback);
             _url = _own.Url;
-            return $"{GcpKmsClient.Scheme}://{GcpKmsEmulator.KeyName}";
+            return _kind == KeyServiceKind.Gcp ? $"{GcpKmsClient.Scheme}://{GcpKmsEmulator.KeyName}" : TransitUri;
         }
 
         using var port = new PortReservation(0);
@@ -154,8 +173,8 @@ internal sealed class KeyServiceHost : IAsyncDisposable
             if (_kind == KeyServiceKind.Aws)
                 return $"{AwsKmsClient.Scheme}://"
                     + await AwsKmsClient.CreateKeyAsync(Region, NodeVariables.GetValueOrDefault);
-            await new VaultTransitClient("transit/elastickv", NodeVariables.GetValueOrDefault).CreateKeyAsync();
-            return $"{VaultTransitClient.Scheme}://transit/elastickv";
+            await new VaultTransitClient(TransitEmulator.Target, NodeVariables.GetValueOrDefault).CreateKeyAsync();
+            return TransitUri;
         }
         catch (Exception e)
         {
@@ -191,7 +210,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     /// </summary>
     private static ImmutableDictionary<string, string> BlankInheritedVariables(KeyServiceKind kind)
     {
-        var prefix = kind switch { KeyServiceKind.Vault => "VAULT_", KeyServiceKind.Aws => "AWS_", _ => "GOOGLE_" };
+        var prefix = kind switch { KeyServiceKind.Gcp => "GOOGLE_", KeyServiceKind.Aws => "AWS_", _ => "VAULT_" };
         return Environment.GetEnvironmentVariables().Keys.Cast<string>()
             .Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
             .ToImmutableDictionary(name => name, _ => "", StringComparer.Ordinal);
@@ -200,7 +219,7 @@ internal sealed class KeyServiceHost : IAsyncDisposable
     private static ImmutableDictionary<string, string> VariablesFor(KeyServiceKind kind, string url, string token) =>
         BlankInheritedVariables(kind).SetItems(kind switch
         {
-            KeyServiceKind.Vault =>
+            KeyServiceKind.Vault or KeyServiceKind.Transit =>
                 [new(VaultTransitClient.AddressVariable, url), new(VaultTransitClient.TokenVariable, token)],
             KeyServiceKind.Gcp => [new(Variables.GcpEndpoint, url), new(Variables.GcpToken, token)],
             _ =>

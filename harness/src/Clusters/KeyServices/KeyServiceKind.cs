@@ -10,4 +10,7 @@ internal enum KeyServiceKind
 
     /// <summary>Google Cloud KMS, as the suite emulates it.</summary>
     Gcp,
+
+    /// <summary>Vault's transit engine, as the suite emulates it.</summary>
+    Transit,
 }

@@ -41,7 +41,7 @@ internal sealed class KeyServiceTests
             return;
 
         // The reference node uses the same libraries, so only plain requests show what they send.
-        var plain = kind == KeyServiceKind.Vault
+        var plain = kind != KeyServiceKind.Aws
             ? new PlainKeyService(host.NodeVariables["VAULT_ADDR"], host.NodeVariables["VAULT_TOKEN"])
             : new PlainKeyService(host.NodeVariables["AWS_ENDPOINT_URL_KMS"], "", host.KekUri.Split("://")[1]);
         Assert.That(await plain.UnwrapAsync(wrapped), Is.EqualTo(Key));

@@ -57,8 +57,8 @@ internal sealed class NodeSetupOptions : SettingOptions
                 count == 1 ? settings with { KeepsOneGroup = true } : settings with { Groups = count });
         Add<string>(
             "--kek-service",
-            "Keeps the KEK in a key service that the suite starts: vault, aws (moto_server) or gcp (built in). "
-            + "[default: a file]",
+            "Keeps the KEK in a key service that the suite starts: vault, aws (moto_server), gcp (built in) or "
+            + "transit (Vault's calls, built in). [default: a file]",
             (settings, name) => settings with { KekService = ParseService(name) });
         Add<bool>(
             "--keys-in-scope",
@@ -94,5 +94,6 @@ internal sealed class NodeSetupOptions : SettingOptions
     private static KeyServiceKind ParseService(string name) =>
         Enum.GetValues<KeyServiceKind>().Where(service => NameOf(service) == name).Cast<KeyServiceKind?>()
             .FirstOrDefault()
-        ?? throw new BadInputException($"--kek-service {ShellWords.Quote(name)} is unknown: use vault, aws or gcp.");
+        ?? throw new BadInputException(
+            $"--kek-service {ShellWords.Quote(name)} is unknown: use vault, aws, gcp or transit.");
 }
