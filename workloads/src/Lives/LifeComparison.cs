@@ -61,9 +61,6 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     public Action<string> Progress { get; init; } = _ => { };
 
-    /// <summary>Is called at the end of each tier.</summary>
-    public Action? TierEnded { get; init; }
-
     /// <inheritdoc cref="LifeReplays.Sighted"/>
     public Action<string>? Sighted { get; init; }
 
@@ -133,7 +130,6 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         while (Coverage.Tier <= LastTier && await ExploreAsync(required))
         {
             Coverage.Tier++;
-            TierEnded?.Invoke();
             await required.Value;
             if (LastTier > 0 && !_hasRunRequired)
                 await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && _replays.Broken == 0);
@@ -156,7 +152,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)
         {
             await RunListedAsync(GuardTime is null ? cases.Select(one => one.Phase).DistinctBy(one => $"{one}") : []);
-            await ForEachAsync(cases, one => one.Life, (one, lane) => RunCaseAsync(one.Life, one, lane));
+            await ForEachAsync(cases, one => one.Phase, (one, lane) => RunCaseAsync(one.Life, one, lane));
         }
     }
 
@@ -195,16 +191,23 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     }
 
     /// <summary>Runs a job for each item, each as soon as the queue has room, and waits for them.</summary>
+    /// <param name="findStart">Returns the steps that an item shares with others.</param>
     /// <param name="isDue">Whether the items are run even if the time is up.</param>
     private async Task ForEachAsync<T>(
-        IEnumerable<T> items, Func<T, Life> findLife, Func<T, LifeLane, Task> run, bool isDue = false)
+        IEnumerable<T> items, Func<T, Life> findStart, Func<T, LifeLane, Task> run, bool isDue = false)
     {
-        var jobs = new List<Task>();
-        foreach (var item in items.TakeWhile(_ => isDue || !IsOver()))
+        var (jobs, left) = (new List<Task>(), items.Select(item => (Item: item, Start: findStart(item))).ToList());
+        while (left is [var (_, first), ..] && (isDue || !IsOver()))
         {
-            // A window takes ten times as long as another case, so it gets the room that those leave.
-            var life = findLife(item);
-            var loan = await lanes.BorrowAsync(life, rank: life.HasVoters ? 2 : 1, Stop);
+            // Lists advance together, so the pace is even. Those with voters mostly wait, and so keep ahead.
+            var done = jobs.Count / (double)(jobs.Count + left.Count);
+            var loan = await lanes.BorrowAsync(first, rank: 1 + (int)(done * (first.HasVoters ? 700 : 1000)), Stop);
+
+            // A lane resumes only from its own copies of the nodes' files.
+            var at = Math.Max(0, left.FindIndex(one => one.Start.Size == first.Size && loan.Lane.HasRun(one.Start)));
+            var (item, start) = left[at];
+            left.RemoveAt(at);
+            loan.Lane.Remember(start);
             jobs.Add(Start(loan, () => isDue || !IsOver() ? run(item, loan.Lane) : Task.CompletedTask));
         }
 

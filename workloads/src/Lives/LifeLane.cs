@@ -10,6 +10,8 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, IStoredOutcomes? stored = null)
     : IAsyncDisposable
 {
+    private readonly HashSet<string> _starts = new(StringComparer.Ordinal);
+
     /// <summary>The names of the steps that the base lacks. The lanes of a comparison share them.</summary>
     public ConcurrentDictionary<string, bool> BaseLacks { get; set; } = new(StringComparer.Ordinal);
 
@@ -19,6 +21,11 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     public ILifeRunner Candidate => candidate;
 
     public int RunningNodes => (baseline?.RunningNodes ?? 0) + candidate.RunningNodes;
+
+    /// <summary>Notes the first steps of a life, from whose copy a later one may resume.</summary>
+    public void Remember(Life start) => _starts.Add($"{start}");
+
+    public bool HasRun(Life start) => _starts.Contains($"{start}");
 
     public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, CancellationToken stop)
     {

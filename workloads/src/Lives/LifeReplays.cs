@@ -25,6 +25,9 @@ internal sealed class LifeReplays(
     /// <summary>The repeats of a step that the machine has starved, after which it stays untested.</summary>
     private const int MaxStarvedRepeats = 3;
 
+    /// <summary>The replays of a life with voters that run side by side. Each mostly waits.</summary>
+    private const int WaitingReplays = 3;
+
     private readonly ConcurrentDictionary<string, Lazy<Task>> _fixTests = new(StringComparer.Ordinal);
 
     /// <summary>The turn to confirm each entry.</summary>
@@ -97,10 +100,7 @@ internal sealed class LifeReplays(
         for (var at = 0; at < trials.Count; at++)
         {
             for (var count = 0; trials[at].IsStarved && count < MaxStarvedRepeats && !IsFull; count++)
-            {
-                await using var loan = await lanes.BorrowForReplayAsync(trials[at].Life, rank: 0, stop);
-                trials[at] = await RunAsync(trials[at].Life, TrialKind.Replay, loan.Lane, stop);
-            }
+                trials[at] = await ReplayAsync(trials[at].Life, TrialKind.Replay, rank: 0, stop);
         }
 
         // Each bug is tested once, and all lives that trigger it wait for the result.
@@ -214,24 +214,26 @@ internal sealed class LifeReplays(
         using var turn = await _turns.GetOrAdd(worst.Entry, _ => new()).TakeAsync(stop);
         if (FindWorst() is null || IsFull)
             return null;
-        await using var loan = await lanes.BorrowForReplayAsync(life, Rank(worst), stop);
-        var (latest, futile, lane) = (default(LifeTrial), 0, loan.Lane);
-        for (var count = 0; !IsFull && !List().Any(one => IsBroken(one) && report.IsProven(one)); count++)
+        var (latest, futile) = (default(LifeTrial), 0);
+        for (var count = 0; !IsFull && !List().Any(one => IsBroken(one) && report.IsProven(one));)
         {
             if (List().Where(NeedsReplay).ToList() is not [_, ..] open
                 || (futile >= MaxFutileReplays && !open.Exists(one => one.Change.IsViolation)))
                 break;
             if (count == 1)
                 progress($"confirming a difference after {life}");
-            var rests = count % 2 == 1 && open.Exists(one => one.Change.IsExit);
-            var replay = await RunAsync(life, rests ? TrialKind.Rested : TrialKind.Replay, lane, stop);
-            latest = rests || replay.IsStarved ? latest : replay;
-            futile += replay is { Missed: not null } or { Base: null } ? 1 : 0;
+            var width = count > 0 && life.HasVoters ? WaitingReplays : 1;
+            var kinds = Enumerable.Range(count, width).Select(number =>
+                number % 2 == 1 && open.Exists(one => one.Change.IsExit) ? TrialKind.Rested : TrialKind.Replay);
+            var replays = await Task.WhenAll(kinds.Select(kind => ReplayAsync(life, kind, Rank(worst), stop)).ToList());
+            latest = replays.LastOrDefault(one => one is { Kind: TrialKind.Replay, IsStarved: false }) ?? latest;
+            futile += replays.Count(one => one is { Missed: not null } or { Base: null });
+            count += width;
         }
 
         foreach (var failure in List().OrderBy(one => one.Change.Rank).ToList().Where(IsNewlyConfirmed))
         {
-            await AnnounceAsync(failure, lane, stop);
+            await AnnounceAsync(failure, stop);
             if (IsBroken(failure))
                 break;
         }
@@ -247,7 +249,14 @@ internal sealed class LifeReplays(
             one is { Passes: false, IsConfirmed: true } && !_confirmed.ContainsKey(one.Change.Entry);
     }
 
-    private async Task AnnounceAsync(LifeFinding failure, LifeLane lane, CancellationToken stop)
+    /// <summary>Each replay waits for its own turn, so that a long series leaves room for the rest.</summary>
+    private async Task<LifeTrial> ReplayAsync(Life life, TrialKind kind, int rank, CancellationToken stop)
+    {
+        await using var loan = await lanes.BorrowForReplayAsync(life, rank, stop);
+        return await RunAsync(life, kind, loan.Lane, stop);
+    }
+
+    private async Task AnnounceAsync(LifeFinding failure, CancellationToken stop)
     {
         var (change, isBroken) = (failure.Change, IsBroken(failure));
         if (!_confirmed.TryAdd(change.Entry, isBroken) || !report.Fails(failure))
@@ -258,9 +267,10 @@ internal sealed class LifeReplays(
         progress($"{label} after {change.Life}: {ChangeText.Describe(change).Cause[LifeChange.Label("").Length..]}");
         if (!failure.MayBeSafer)
             Proven?.Invoke(report.Illustrate(change) with { IsProvisional = true });
-        var life = change.IsViolation ? await ShrinkAsync(change, lane, stop) : change.Life;
+        await using var loan = await lanes.BorrowForReplayAsync(change.Life, Rank(change), stop);
+        var life = change.IsViolation ? await ShrinkAsync(change, loan.Lane, stop) : change.Life;
         foreach (var step in isBroken || _confirmed.Count <= MaxPictures ? life.ListPrefixes() : [])
-            await RunAsync(step, TrialKind.Example, lane, stop);
+            await RunAsync(step, TrialKind.Example, loan.Lane, stop);
         if (!failure.MayBeSafer)
             Proven?.Invoke(report.Illustrate(change));
     }

@@ -61,7 +61,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Whether the comparison stops early once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>Whether the comparison stops after <see cref="MinDerived"/> variants, even with time left.</summary>
+    /// <summary>Whether only the rows as written are needed. All else is sent in the idle time of other work.</summary>
     public bool EndsAtMinimum { get; init; }
 
     /// <summary>The time beyond the duration for what only <see cref="SendsAll"/> sends.</summary>
@@ -93,9 +93,11 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Measures how far the comparison has got. Any thread may ask.</summary>
     public WorkShare Measure()
     {
+        if (EndsAtMinimum)
+            return new(Math.Min(1, _sectionsDone / CoreShare / 2), "");
         var spent = _began == 0 ? 0 : time.GetElapsedTime(_began) / (_duration + ExtraTime);
         var required = _sectionsDone + ((1 - CoreShare - SectionShare) * Math.Min(1, _derived / (double)MinDerived));
-        var done = Math.Min(1, MinDerived == 0 ? spent : EndsAtMinimum ? required : Math.Min(spent, required));
+        var done = Math.Min(1, MinDerived == 0 ? spent : Math.Min(spent, required));
         return new(done, $"{(int)(100 * done)} % of the requests");
     }
 
@@ -225,7 +227,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var (sent, compared) = (0, 0);
         while (sent < all.Count && GoesOn())
         {
-            if (MinDerived > 0 && _derived >= MinDerived && !SendsAll)
+            if (EndsAtMinimum ? end != TimeSpan.MaxValue : MinDerived > 0 && _derived >= MinDerived && !SendsAll)
                 await AwaitIdleTimeAsync(stop);
             var batch = new List<RequestSequence>();
             for (var size = 0; size < BatchRequests && sent < all.Count; size += batch[^1].Requests.Length)
@@ -251,9 +253,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Postpones the end of the first pass until the minimum is sent, and while other work goes on.</summary>
     private TimeSpan AdjustEnd(TimeSpan end)
     {
-        if (MinDerived > 0 && (_derived < MinDerived || IsBesideWork()))
+        if (_derived < MinDerived || ((MinDerived > 0 || EndsAtMinimum) && IsBesideWork()))
             return _repeats ? end : TimeSpan.MaxValue;
-        return MinDerived > 0 && EndsAtMinimum ? TimeSpan.Zero : end;
+        return EndsAtMinimum && end != TimeSpan.MaxValue ? TimeSpan.Zero : end;
     }
 
     private bool HasTime(TimeSpan end) => time.GetElapsedTime(_began) < end;

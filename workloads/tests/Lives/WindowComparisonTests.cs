@@ -34,16 +34,29 @@ internal sealed class WindowComparisonTests
     [Test]
     public async Task A_violation_ends_the_search_before_the_other_windows()
     {
-        var order = new List<Life>();
+        var (order, all) = (new List<Life>(), GuardTable.Cases.Where(one => one.Life.HasVoters).ToList());
 
-        var report = await RunAsync(Windows, Correct, (life, _, outcome) =>
+        var report = await RunAsync(all, Correct, (life, _, outcome) =>
         {
             order.Add(life);
-            return outcome.Add(LifeOutcome.Violations, life == Windows[0].Life ? [LifeViolations.ClearStore] : []);
+            return outcome.Add(LifeOutcome.Violations, life == all[0].Life ? [LifeViolations.ClearStore] : []);
         });
 
         Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(order, Does.Not.Contain(Windows[^1].Life));
+        Assert.That(all.Count(one => order.Contains(one.Life)), Is.LessThan(all.Count / 2));
+    }
+
+    [TestCase(LifeOutcome.Answer, "SET at n2 waits", Verdict.Valid)]
+    [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore, Verdict.Invalid)]
+    public async Task Only_harm_counts_if_it_comes_and_goes(string field, string fact, Verdict verdict)
+    {
+        var runs = 0;
+
+        var report = await RunAsync([Windows[0]], Correct, (life, _, outcome) =>
+            life == Windows[0].Life && ++runs % 3 != 0 ? outcome.Add(field, fact) : outcome);
+
+        Assert.That(report.Verdict, Is.EqualTo(verdict));
+        Assert.That(runs, verdict == Verdict.Valid ? Is.EqualTo(3) : Is.GreaterThan(7));
     }
 
     [TestCase(LifeOutcome.Missed, "the leader changed")]

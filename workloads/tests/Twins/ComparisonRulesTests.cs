@@ -202,27 +202,28 @@ internal sealed class ComparisonRulesTests
         return (await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, default)).Verdict;
     }
 
-    [TestCase(0, ExpectedResult = false)]
-    [TestCase(1, ExpectedResult = true)]
-    [TestCase(1_000_000, ExpectedResult = false)]
-    public async Task<bool> A_comparison_ends_early_only_after_its_minimum(int minimum)
+    [TestCase("-1", true, ExpectedResult = Verdict.Valid)]
+    [TestCase("-1", false, ExpectedResult = Verdict.Invalid)]
+    [TestCase("", true, ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> A_pull_requests_minimum_is_every_row_as_written(string wrongFor, bool endsAtMinimum)
     {
-        return await CountAsync(mayEnd: true) < await CountAsync(mayEnd: false);
-
-        async Task<int> CountAsync(bool mayEnd)
+        var (reader, time) = (new TableReader(), new FakeTimeProvider());
+        reader.Add("table", Table);
+        var candidate = new SetStore
         {
-            var (reader, time, candidate) = (new TableReader(), new FakeTimeProvider(), new SetStore());
-            reader.Add("table", Table);
-            var comparison = new TwinComparison(new(new SetStore(), candidate, time), reader.Tables, time)
-            {
-                Derives = true,
-                MinDerived = minimum,
-                EndsWhenSent = true,
-                EndsAtMinimum = mayEnd,
-            };
-            await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.FromHours(1), default);
-            return candidate.Received.Count;
-        }
+            Answer = row =>
+                RedisWords.List(row) is ["EXPIRE", _, var seconds, ..] && (wrongFor is "" || seconds == wrongFor)
+                    ? "x"
+                    : null,
+        };
+        var comparison = new TwinComparison(new(new SetStore(), candidate, time), reader.Tables, time)
+        {
+            Derives = true,
+            EndsWhenSent = true,
+            EndsAtMinimum = endsAtMinimum,
+        };
+
+        return (await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.FromHours(1), default)).Verdict;
     }
 
     [Test]
@@ -233,7 +234,6 @@ internal sealed class ComparisonRulesTests
         var comparison = new TwinComparison(new(new SetStore(), new SetStore(), time), reader.Tables, time)
         {
             Derives = true,
-            MinDerived = 1,
             EndsAtMinimum = true,
             IsBesideWork = () => waits < 2,
             AwaitIdleTimeAsync = _ => Task.FromResult(++waits),

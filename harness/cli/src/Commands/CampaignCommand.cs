@@ -15,7 +15,7 @@ internal static class CampaignCommand
         + "The same command resumes an interrupted campaign.";
 
     private const string Details = $"""
-        pull-request  Two rollouts, over all protocols, the best scenarios, and those of the build's features.
+        pull-request  The default rollout and the tests of encryption. With a base, other runs fill idle time.
         nightly       Swarm plans and scenarios, new every day, as many as fit the budget.
         gate          Most scenarios and faults, and every workload, always the same.
         soak          The scenario soak, which takes 45 minutes.

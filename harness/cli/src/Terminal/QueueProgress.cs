@@ -13,11 +13,9 @@ internal static class QueueProgress
     public static ITimer Start(WorkProgress progress, TimeSpan expected, WorkQueue queue) => Heartbeat.Start(
         elapsed => Format(progress.Measure(), expected, elapsed, queue.TimeLeft), Console.Error, Seconds);
 
-    /// <summary>Expects the announced pace at first, and the measured one as more of the work is done.</summary>
     public static string Format(WorkShare share, TimeSpan expected, TimeSpan elapsed, TimeSpan untilDeadline)
     {
-        var rest = 1 - share.Done;
-        var left = rest * ((rest * expected) + elapsed);
+        var left = share.EstimateLeft(expected, elapsed);
         var time = left < untilDeadline ? $"about {Format(left)} left" : $"{Format(untilDeadline)} to the deadline";
         return share.Text is "" ? time : $"{time}: {share.Text}";
     }

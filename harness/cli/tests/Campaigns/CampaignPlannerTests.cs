@@ -169,6 +169,19 @@ internal sealed class CampaignPlannerTests
         Assert.That(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalSeconds), Is.LessThan(budget.TotalSeconds * 0.8));
     }
 
+    [TestCase("internal/encryption/applier.go Apply", ExpectedResult = "rogue-client dense-redis random")]
+    [TestCase("adapter/redis.go Serve", ExpectedResult = "dense-redis random")]
+    public string A_pull_request_needs_the_scenarios_of_fixed_bugs_of_encryption(string source)
+    {
+        var bug = new KnownIssue("KV-1", "link") { Scenario = "rogue-client", FixedIn = "abc", Source = [source] };
+        var known = new KnownIssueChoice([bug], Accepts: true);
+        var planner = new CampaignPlanner(Subject(Able) with { Known = known }, FaultCatalogue.All);
+
+        var (runs, _) = CampaignSchedule.Plan([(planner, CampaignCatalogue.PullRequestOf(planner))], TimeSpan.Zero, 1);
+
+        return string.Join(' ', runs.Where(run => !run.IsSpare).Select(run => run.Name));
+    }
+
     [Test]
     public void A_pull_request_does_not_wait_for_a_node_that_a_known_issue_keeps_down()
     {

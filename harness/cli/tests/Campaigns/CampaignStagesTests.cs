@@ -33,6 +33,20 @@ internal sealed class CampaignStagesTests
     public async Task Each_kind_and_shard_has_its_stages(string words, string stages) =>
         Assert.That(await PlanAsync(words.Split(' ')), Does.Contain($"\nstages: {stages}\n"));
 
+    [TestCase(PullRequest, ExpectedResult = true)]
+    [TestCase($"{PullRequest} --shard 1/2", ExpectedResult = false)]
+    [TestCase($"{PullRequest} --no-encryption", ExpectedResult = false)]
+    [TestCase($"{PullRequest} --require-promises all", ExpectedResult = false)]
+    [TestCase("pull-request", ExpectedResult = false)]
+    [TestCase("gate --against /bin/false", ExpectedResult = false)]
+    public async Task<bool> Runs_are_spare_only_beside_all_lives(string words) =>
+        (await PlanAsync(words.Split(' '))).Contains(", in idle time\n", StringComparison.Ordinal);
+
+    [Test]
+    public async Task A_scenario_that_is_asked_for_is_not_spare() => Assert.That(
+        await PlanAsync($"{PullRequest} --scenarios stale-leader".Split(' ')),
+        Does.Match(@"\n  stale-leader .* s\)\n").And.Not.Match("stale-leader .*idle"));
+
     [TestCase("gate --last-good /bin/false", "for nightly only")]
     [TestCase("nightly --last-good /bin/false --against /bin/true", "give only one")]
     [TestCase("nightly --driver process --last-good missing", "--last-good missing is not a file")]

@@ -6,7 +6,8 @@ internal sealed class QueueProgressTests
 {
     [TestCase(0, 0, 20, ExpectedResult = "about 6 min left: 3 runs")]
     [TestCase(0.5, 3, 20, ExpectedResult = "about 3 min left: 3 runs")]
-    [TestCase(0.5, 9, 20, ExpectedResult = "about 6 min left: 3 runs")]
+    [TestCase(0.5, 9, 20, ExpectedResult = "about 8 min left: 3 runs")]
+    [TestCase(0.2, 2, 20, ExpectedResult = "about 7 min left: 3 runs")]
     [TestCase(0.9, 9, 20, ExpectedResult = "about 60 s left: 3 runs")]
     [TestCase(0.5, 9, 2, ExpectedResult = "2 min to the deadline: 3 runs")]
     public string The_estimate_follows_the_work_that_is_left(double done, int elapsed, int deadline) =>

@@ -56,6 +56,9 @@ internal sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Cam
     /// <summary>Whether a run passes if all its violations are known issues.</summary>
     public bool AcceptsKnown { get; init; }
 
+    /// <summary>Checks whether a run stays in the campaign even if it is never started.</summary>
+    public bool Needs(CampaignRun run) => !run.IsSpare && (!FillsBudget || run.IsOpen);
+
     /// <param name="builds">What each build under test has shown.</param>
     public Campaign WithConfirmations(IReadOnlyList<Confirmations> builds) => this with
     {

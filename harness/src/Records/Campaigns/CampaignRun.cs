@@ -18,4 +18,7 @@ internal sealed record CampaignRun(string Name, string Driver, Plan Plan, string
 
     /// <summary>Whether the run failed or was undecided in an earlier night, so that this one needs it.</summary>
     internal bool IsOpen { get; init; }
+
+    /// <summary>Whether the run only starts while the machine has idle time beside the needed work.</summary>
+    internal bool IsSpare { get; init; }
 }

@@ -26,6 +26,11 @@ internal sealed class CampaignRunner(
     /// </summary>
     private const int MaxFailures = 3;
 
+    /// <summary>The polls in a row that must find the machine idle before a spare run starts.</summary>
+    private const int IdlePolls = 4;
+
+    private static readonly TimeSpan IdlePoll = TimeSpan.FromSeconds(1);
+
     private readonly CampaignTimes _times = new();
     private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
 
@@ -44,6 +49,9 @@ internal sealed class CampaignRunner(
     /// <summary>Returns the part of the budget that later stages need for the runs so far.</summary>
     internal Func<IEnumerable<CampaignOutcome>, TimeSpan> Reserve { get; init; } = _ => TimeSpan.Zero;
 
+    /// <summary>Returns for how long other needed work will go on. A spare run must fit in that.</summary>
+    internal Func<TimeSpan> SpareTime { get; init; } = () => TimeSpan.Zero;
+
     /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
     internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
 
@@ -56,24 +64,28 @@ internal sealed class CampaignRunner(
         var running = new Dictionary<Task<CampaignOutcome?>, CampaignRun>();
         try
         {
-            while (true)
+            for (var idlePolls = 0; ;)
             {
                 var spent = queue.Time.GetElapsedTime(began) + Reserve(outcomes);
                 var left = isLimited ? budget - spent : TimeSpan.MaxValue - Grace;
                 var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
-                if (hasRoom && Next(campaign, outcomes, [.. running.Values], left) is { } run)
+                var spare = hasRoom ? FindSpare(campaign, outcomes, running.Values, left) : null;
+                if (hasRoom && (Next(campaign, outcomes, [.. running.Values], left)
+                    ?? (idlePolls < IdlePolls ? null : spare)) is { } run)
                 {
+                    idlePolls = 0;
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
                     var item = WorkItem.OfRun(run.Plan, ChooseLine(campaign, run, outcomes));
                     running.Add(Task.Run(() => TryAsync(run, item, end.Token), CancellationToken.None), run);
                     continue;
                 }
 
-                if (running.Count == 0)
+                if (running.Count == 0 && spare is null)
                     return new CampaignResult(WithoutSpareRuns(campaign, outcomes), [.. outcomes]);
-                var ended = await Task.WhenAny(running.Keys);
-                running.Remove(ended);
-                if (await ended is { } outcome)
+                Task[] poll = spare is null ? [] : [Task.Delay(IdlePoll, queue.Time, end.Token)];
+                var first = await Task.WhenAny([.. running.Keys, .. poll]);
+                idlePolls = queue.HasIdleTime ? idlePolls + 1 : 0;
+                if (first is Task<CampaignOutcome?> ended && running.Remove(ended) && await ended is { } outcome)
                     Record(ApplyCampaignPolicy(campaign, outcome), outcomes);
             }
         }
@@ -85,21 +97,22 @@ internal sealed class CampaignRunner(
         }
     }
 
-    private static Campaign WithoutSpareRuns(Campaign campaign, List<CampaignOutcome> outcomes) => campaign with
+    private static Campaign WithoutSpareRuns(Campaign campaign, List<CampaignOutcome> outcomes)
     {
-        Runs = campaign.Runs.RemoveAll(
-            run => campaign.FillsBudget && !run.IsOpen && !outcomes.Exists(one => one.Run.Id == run.Id)),
-    };
+        var unstarted = campaign.Runs.Where(run => !campaign.Needs(run) && !IsAmong(run, outcomes)).ToList();
+        var named = unstarted.Where(run => run.IsSpare).Select(run =>
+            new SkippedRun(run, new(UntestedReason.LeftOut, run.Name, "no time was left; the nightly runs it")));
+        return campaign with { Runs = campaign.Runs.RemoveRange(unstarted), Skipped = [.. campaign.Skipped, .. named] };
+    }
+
+    private static bool IsAmong(CampaignRun run, List<CampaignOutcome> outcomes) =>
+        outcomes.Exists(one => one.Run.Id == run.Id);
 
     /// <summary>Load may be what left a run undecided. Only a night has no time to wait for all other work.</summary>
     private static WorkKind ChooseLine(Campaign campaign, CampaignRun run, List<CampaignOutcome> outcomes) =>
-        (outcomes.Exists(one => one.Run.Id == run.Id && one.Verdict == Verdict.Unknown), campaign.FillsBudget) switch
-        {
-            (true, true) => WorkKind.Replay,
-            (true, false) => WorkKind.Alone,
-            (false, true) => WorkKind.Spare,
-            (false, false) => WorkKind.Run,
-        };
+        outcomes.Exists(one => one.Run.Id == run.Id && one.Verdict == Verdict.Unknown)
+            ? campaign.FillsBudget ? WorkKind.Replay : WorkKind.Alone
+            : campaign.FillsBudget || run.IsSpare ? WorkKind.Spare : WorkKind.Run;
 
     private static CampaignOutcome ApplyCampaignPolicy(Campaign campaign, CampaignOutcome outcome) =>
         outcome with { AcceptsKnown = campaign.AcceptsKnown, KnownIssues = campaign.KnownIssues, Waivers = campaign.Waivers };
@@ -115,6 +128,11 @@ internal sealed class CampaignRunner(
         observer.Ended(outcome);
     }
 
+    private CampaignRun? FindSpare(
+        Campaign campaign, List<CampaignOutcome> outcomes, ICollection<CampaignRun> running, TimeSpan left) =>
+        campaign.Runs.FirstOrDefault(run => run.IsSpare && !IsAmong(run, outcomes) && !running.Contains(run)
+            && _times.Expect(run.Plan) is var time && time <= left && time <= SpareTime());
+
     /// <summary>The run to begin now; null if there is none, or if it has to wait for those that are running.</summary>
     private CampaignRun? Next(
         Campaign campaign, List<CampaignOutcome> outcomes, List<CampaignRun> running, TimeSpan left)
@@ -129,7 +147,7 @@ internal sealed class CampaignRunner(
         // One repeat for each: a fault that was missed twice is unlikely to be reached by every other long plan.
         missed.ExceptWith(attempts.SelectMany(run => run.Skip(1)).SelectMany(again => again.NotTested).Select(item => item.Name));
         var candidates = campaign.Runs
-            .Where(run => !running.Exists(other => other.Id == run.Id))
+            .Where(run => !running.Exists(other => other.Id == run.Id) && (!run.IsSpare || attempts[run.Id].Any()))
             .Where(run =>
                 attempts[run.Id].Count() < (Retries() ? MaxAttempts : 1))
             .Where(run => attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))

@@ -113,6 +113,10 @@ internal sealed record KnownIssue(string Id, string Link)
 
     internal bool IsFixed => FixedIn is not null;
 
+    /// <summary>Whether the bug exposes data, shows in a life, or lies in the source of the encryption.</summary>
+    internal bool IsOfEncryption => Harms.Contains(Harm.ExposesData) || !Lives.IsEmpty
+        || Source.Any(place => place.Contains("encrypt", StringComparison.OrdinalIgnoreCase));
+
     internal Harm MainHarm => Harms is [var first, ..]
         ? first
         : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("")

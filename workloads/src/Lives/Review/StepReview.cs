@@ -110,6 +110,11 @@ internal sealed record StepReview
     {
         var ours = step.Count(trials, one => change.IsIn(one.Candidate));
         var theirs = step.Count(trials, one => change.IsIn(one.Base!));
+
+        // Voters race in elections and windows. A harmless difference that comes and goes there is such a race.
+        if (step.Life.HasVoters && ours.Shown < ours.Runs
+            && change is { Direction: not Direction.Broken, Severity: not Severity.Grave, IsExit: false })
+            ours = new(0, ours.Runs);
         return new(change, new(change.Severity, EvidenceThreshold.Step, ours, theirs)) { IsFutile = step.IsMostlyVoid };
     }
 

@@ -163,7 +163,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Change = change,
                 Baseline = baseline,
                 Store = parsed.GetRequiredValue(_store),
-            };
+            }.SettleSpareRuns();
         }
     }
 

@@ -62,26 +62,27 @@ internal static class CampaignCatalogue
     /// <summary>The swarm plans of the gate: one with three nodes and one with five.</summary>
     private static readonly ImmutableArray<ulong> GateSwarmSeeds = [3, 4];
 
-    /// <summary>The scenarios that catch the most planted defects for their time, and need no root.</summary>
-    private static readonly string[] PullRequestScenarios =
+    /// <summary>A pull request's minimum of dense runs.</summary>
+    private const string DenseScenario = "dense-redis";
+
+    /// <summary>The further scenarios of a pull request. Those of encryption come first, and none needs root.</summary>
+    private static readonly string[] SpareScenarios =
     [
         "rollout-quiet",
         "restart-after-entry",
         "new-leader-after-cutover",
+        "rollout-guards",
+        "edited-files",
+        "compaction-then-restart",
+        "follower-misses-rotation",
+        "dense-aws",
         "stale-leader",
         "duplicate-forward",
         "redis-structures",
         "lists-scripts-expiry",
-        "rollout-guards",
-        "edited-files",
-        "dense-redis",
-        "dense-aws",
     ];
 
-    /// <summary>
-    /// Recovery scenarios for pull requests. One that reproduces a known issue is skipped, since the bug would keep a
-    /// node down.
-    /// </summary>
+    /// <summary>These are skipped if they reproduce a known issue, since the bug would keep a node down.</summary>
     private static readonly string[] RecoveryScenarios = ["compaction-then-restart", "follower-misses-rotation"];
 
     /// <summary>One short plan for the protocols that the default rollout does not use.</summary>
@@ -91,6 +92,7 @@ internal static class CampaignCatalogue
         Mix = "dynamodb,s3,sqs,dynamodb-conditional,sqs-partitioned,long-lists",
         Faults = "kill,partition-leader",
         TimeLimit = WorkloadTimeLimit,
+        IsSpare = true,
     };
 
     /// <summary>
@@ -103,16 +105,19 @@ internal static class CampaignCatalogue
         new([new CampaignPart { Scenarios = [Soak] }]) { AddsReproductions = false, NeedsEveryRun = true };
 
     /// <summary>
-    /// Defines the <c>pull-request</c> campaign: two rollouts, a few scenarios and those of the build's features, with
-    /// no added known-issue reproductions.
+    /// Defines the <c>pull-request</c> campaign. It needs the default rollout, one dense run and the scenarios of the
+    /// build's features. Its other runs are spare.
     /// </summary>
     public static CampaignDefinition PullRequestOf(CampaignPlanner planner)
     {
-        var scenarios = PullRequestScenarios.Concat(RecoveryScenarios.Where(name => !planner.ShowsKnownIssue(name)))
-            .Concat(planner.FeatureScenarios).Where(planner.Scenarios.Contains);
-        return new([new CampaignPart { Scenarios = [CampaignPart.Random, .. scenarios] }, OtherProtocols])
+        var needed = planner.FeatureScenarios.Prepend(DenseScenario).Where(planner.Scenarios.Contains);
+        var spare = SpareScenarios.Where(planner.Scenarios.Contains)
+            .Where(name => !RecoveryScenarios.Contains(name) || !planner.ShowsKnownIssue(name))
+            .Select(name => new CampaignPart { Scenarios = [name], IsSpare = true });
+        return new([new CampaignPart { Scenarios = [CampaignPart.Random, .. needed] }, .. spare, OtherProtocols])
         {
             AddsReproductions = false,
+            TestsFixedEncryption = true,
             NeedsEveryRun = true,
         };
     }

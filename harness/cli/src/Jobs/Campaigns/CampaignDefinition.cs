@@ -28,6 +28,9 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>Whether the verdict is unknown if any run does not fit the budget.</summary>
     internal bool NeedsEveryRun { get; init; }
 
+    /// <summary>Whether it needs the scenarios of the fixed bugs of encryption.</summary>
+    internal bool TestsFixedEncryption { get; init; }
+
     /// <summary>The swarm plans that take most of a nightly budget; null if it has none.</summary>
     internal SwarmChoice? Swarms { get; init; }
 

@@ -36,8 +36,9 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
 
     public static CampaignEstimate Create(CampaignOrder order, int cores)
     {
-        var jobs = Math.Max(1, Math.Min(order.Jobs, order.Campaign.Runs.Length));
-        return new(order.Campaign.Runs.ToDictionary(run => run.Id, Expect, StringComparer.Ordinal), jobs);
+        var runs = order.Campaign.Runs.RemoveAll(run => run.IsSpare);
+        var jobs = Math.Max(1, Math.Min(order.Jobs, runs.Length));
+        return new(runs.ToDictionary(run => run.Id, Expect, StringComparer.Ordinal), jobs);
 
         double Expect(CampaignRun run) => CampaignTimes.Usual(run.Plan).TotalSeconds * Slowdown(
             jobs, cores, order.FindSubject(run).Support?.Profile.ElectionTime);

@@ -34,7 +34,7 @@ internal sealed record CampaignKind(string Name)
 
     public bool TestsFixedBugs { get; init; } = true;
 
-    /// <summary>The time for extra rounds of fixed bugs' regression tests; null for unlimited.</summary>
+    /// <summary>The time for the fixed bugs outside encryption; null for unlimited.</summary>
     public TimeSpan? FixedBugsBudget { get; init; }
 
     /// <summary>Selects the baseline build for response comparison; null means the same node unencrypted.</summary>

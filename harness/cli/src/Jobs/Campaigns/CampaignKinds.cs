@@ -31,7 +31,7 @@ internal static class CampaignKinds
             {
                 Duration = TwinRequest.MinFullDuration,
                 EndsWhenSent = true,
-                EndsAtMinimum = !order.IsSeparate && usual.Touched.Count == 0,
+                EndsAtMinimum = !order.IsSeparate && usual is { Touched.Count: 0, Settings.Unencrypted: false },
             },
             Cost = (order, usual) => order.Against is null ? null : new(usual.Node, order.Against.Node, usual.Setup)
             {

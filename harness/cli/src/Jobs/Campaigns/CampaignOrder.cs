@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Jobs.Points;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -74,7 +75,23 @@ internal sealed record CampaignOrder
 
     public required string Store { get; init; }
 
+    /// <summary>Runs yield only to a whole set of guard cases. Shards, a diff and promises ask for every run.</summary>
+    private bool HasSpareRuns =>
+        this is { Against: not null, Shard.Count: 1, Change: null, Campaign.RequiredPromises: [] }
+        && AllRuns.Any(run => run.IsSpare)
+        && AllRuns.All(run => run.Driver == RunSubject.ProcessDriver)
+        && AllRuns.Any(run => !run.Plan.Settings.Unencrypted);
+
     public static int CountRunShards(Shard shard, bool isSeparate) => shard.Count - (isSeparate ? 2 : 0);
+
+    /// <summary>Puts the spare runs in the order of their worth, or makes them needed.</summary>
+    public CampaignOrder SettleSpareRuns() => this with
+    {
+        Campaign = Campaign with
+        {
+            Runs = HasSpareRuns ? AllRuns : [.. Campaign.Runs.Select(run => run with { IsSpare = false })],
+        },
+    };
 
     public CampaignSubject FindSubject(CampaignRun run) => Subjects.First(one => one.DriverName == run.Driver);
 

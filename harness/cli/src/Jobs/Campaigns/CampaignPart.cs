@@ -45,6 +45,9 @@ internal sealed record CampaignPart
     /// <summary>The Raft groups of its random plans; null for as many as the campaign has.</summary>
     internal int? Groups { get; init; }
 
+    /// <summary>Whether its runs only fill idle time.</summary>
+    internal bool IsSpare { get; init; }
+
     /// <summary>Whether its random plans begin on the previous build.</summary>
     internal bool Upgrades { get; init; }
 

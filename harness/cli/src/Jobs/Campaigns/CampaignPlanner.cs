@@ -61,7 +61,10 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     /// <summary>Returns the runs of a part that this machine and node can attempt.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
     /// <exception cref="PlanException">A random plan cannot be made.</exception>
-    public IEnumerable<CampaignRun> Plan(CampaignPart part) => Runs(part).Where(run => FindObstacle(run) is null);
+    public IEnumerable<CampaignRun> Plan(CampaignPart part) =>
+        from run in Runs(part)
+        where FindObstacle(run) is null
+        select run with { IsSpare = part.IsSpare && !subject.Requests.AreSentBy(run.Plan) };
 
     /// <summary>Plans the swarm run for a seed. Every third seed starts on the previous build, if any.</summary>
     public CampaignRun PlanSwarm(ulong seed) => Rollout(
@@ -101,10 +104,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     ];
 
     /// <summary>Plans a regression run for each fixed bug whose scenario is not already planned.</summary>
-    public IEnumerable<CampaignRun> PlanFixedBugs(ImmutableArray<CampaignRun> planned, bool isNightly)
+    public IEnumerable<CampaignRun> PlanFixedBugs(
+        ImmutableArray<CampaignRun> planned, bool isNightly, Func<KnownIssue, bool>? isChosen = null)
     {
         var (files, seed) = (new ReproFiles(subject.Known), planned.FirstOrDefault()?.Plan.Seed ?? 1);
-        return subject.Known.Fixed.Select(TryPlan).OfType<CampaignRun>()
+        return subject.Known.Fixed.Where(isChosen ?? (_ => true)).Select(TryPlan).OfType<CampaignRun>()
             .ExceptBy(planned.Select(run => run.Name), run => run.Name, StringComparer.Ordinal)
             .Where(run => isNightly || !run.Plan.Injects(fault => fault.Has(FaultTraits.Nightly)))
             .Where(run => FindObstacle(run) is null && FindUnsupported(run) is null);

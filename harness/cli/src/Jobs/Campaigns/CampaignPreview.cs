@@ -22,9 +22,11 @@ internal static class CampaignPreview
             ? ""
             : string.Create(CultureInfo.InvariantCulture, $", and at most {deadline.TotalMinutes:0.#} min");
         var stored = isStored ? "; the base's answers are stored" : "";
+        var spare = order.Campaign.Runs.Count(run => run.IsSpare);
         var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
             : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"
-            : $"{TextLayout.Count(order.Campaign.Runs.Length, "run")}{jobs}";
+            : TextLayout.Count(order.Campaign.Runs.Length - spare, "run")
+                + (spare > 0 ? $" and up to {spare} more in idle time" : jobs);
         List<string> lines =
         [
             CampaignQuestion.Of(order.Campaign).Text,
@@ -60,8 +62,9 @@ internal static class CampaignPreview
             }
 
             var time = CampaignTimes.Usual(run.Plan);
+            var when = run.IsSpare ? ", in idle time" : "";
             planned += time;
-            yield return PrintableText.Of($"  {run.Id} (about {(int)time.TotalSeconds} s)");
+            yield return PrintableText.Of($"  {run.Id} (about {(int)time.TotalSeconds} s){when}");
         }
     }
 }

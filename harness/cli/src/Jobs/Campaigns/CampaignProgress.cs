@@ -24,8 +24,13 @@ internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<Campaign
     /// <summary>The runs that have ended. Any thread may ask.</summary>
     public int Done => _ended.Count;
 
+    /// <summary>The runs that are needed or have begun. Any thread may ask.</summary>
+    public int Total { get; private set; } =
+        campaign.Runs.Count(run => !run.IsSpare || recorded.Any(entry => entry.Id == run.Id));
+
     public void Begins(CampaignRun run, int done, TimeSpan expected)
     {
+        Total += run.IsSpare && !_ended.Contains(run.Id) ? 1 : 0;
         var text = string.Create(CultureInfo.InvariantCulture, $"{run.Id} (about {expected.TotalSeconds:0} s)");
         if (_ended.Contains(run.Id))
             Write("retry", text);
@@ -83,7 +88,7 @@ internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<Campaign
 
     private void Write(string status, string text)
     {
-        var total = campaign.Runs.Length.ToString(CultureInfo.InvariantCulture);
+        var total = Total.ToString(CultureInfo.InvariantCulture);
         var ended = _ended.Count.ToString(CultureInfo.InvariantCulture).PadLeft(total.Length);
         output.WriteLine(ErrorLine.Of($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}"));
         output.Flush();

@@ -20,9 +20,17 @@ internal static class CampaignSchedule
         var (required, others, skipped) = (new List<CampaignRun>(), new List<CampaignRun>(), new List<SkippedRun>());
         foreach (var (planner, definition) in subjects)
         {
-            ImmutableArray<CampaignRun> planned = [.. definition.Parts.SelectMany(planner.Plan).DistinctBy(run => run.Id)];
+            ImmutableArray<CampaignRun> planned =
+                [.. definition.Parts.SelectMany(planner.Plan).OrderBy(run => run.IsSpare).DistinctBy(run => run.Id)];
             if (definition.AddsReproductions && (definition.Complete || definition.OffersChoice))
                 planned = planned.AddRange(planner.PlanFixedBugs(planned, isNightly: definition.OffersChoice));
+            if (definition.TestsFixedEncryption)
+            {
+                var due = planner.PlanFixedBugs(
+                    planned.RemoveAll(run => run.IsSpare), isNightly: false, bug => bug.IsOfEncryption);
+                planned = [.. due.UnionBy(planned, run => run.Id, StringComparer.Ordinal)];
+            }
+
             var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
 
             // A gate runs the supported part of a scenario. A nightly skips it, and needs no waiver.

@@ -129,7 +129,7 @@ internal static class CampaignSession
             Previous = journal.Earlier.LastOrDefault()?.Head.Id,
             Base = bases is [] ? null : string.Join(' ', names),
         };
-        var needed = plan.Campaign.Runs.RemoveAll(run => plan.Campaign.FillsBudget && !run.IsOpen);
+        var needed = plan.Campaign.Runs.RemoveAll(run => !plan.Campaign.Needs(run));
         journal.Add(plan with { Campaign = plan.Campaign with { Runs = needed } });
         if (bases is not [])
             journal.Add(new JournalRecord.Surveyed(BaseSight.Unasked));

@@ -14,9 +14,13 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Measures cost after the runs of a campaign's last shard, when nothing else is running there.</summary>
 internal sealed class CostStage(CostRequest request) : ICampaignStage
 {
+    /// <summary>A pull request measures for what is left of its goal, within these bounds.</summary>
+    private static readonly TimeSpan Goal = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Least = TimeSpan.FromSeconds(20), Most = TimeSpan.FromSeconds(60);
+
     public string Name => "cost";
 
-    public TimeSpan Duration => request.MayEndEarly ? request.Duration / 2 : request.Duration;
+    public TimeSpan Duration => request.MayEndEarly ? Most / 2 : request.Duration;
 
     /// <summary>Its clusters must also be started, encrypted and warmed up.</summary>
     public TimeSpan Reserve => request.Duration + TimeSpan.FromSeconds(30);
@@ -54,7 +58,9 @@ internal sealed class CostStage(CostRequest request) : ICampaignStage
             return;
         }
 
-        var comparison = new CostComparison(request, context.Details);
+        var left = new TimeSpan(Math.Clamp((Goal - context.Queue.Elapsed).Ticks, Least.Ticks, Most.Ticks));
+        var comparison =
+            new CostComparison(request.MayEndEarly ? request with { Duration = left } : request, context.Details);
         try
         {
             using var admission = await context.Queue.EnterAsync(

@@ -62,7 +62,7 @@ internal sealed class FixedBugsStage : ICampaignStage
             from issue in _bugs
             let file = _files.FindRequests(issue)
             where file is not null && !results.ContainsKey(issue.Id)
-            orderby issue.IsFixed, file.Rounds
+            orderby issue.IsFixed && !issue.IsOfEncryption, file.Rounds
             select (Issue: issue, File: file)).ToList();
         context.Details.WriteLine($"sending the request files of fixed bugs ({sent.Count})");
         var isNight = context.Order.Campaign.FillsBudget && context.Queue.HasDeadline;
@@ -89,8 +89,9 @@ internal sealed class FixedBugsStage : ICampaignStage
 
             context.HasFailed |= bug.Verdict == Verdict.Invalid;
 
-            TimeSpan FindShare() =>
-                ((budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters)) ?? TimeSpan.MaxValue;
+            TimeSpan FindShare() => budget is { } all && (isNight || !issue.IsOfEncryption)
+                ? (all - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters)
+                : TimeSpan.MaxValue;
         }
     }
 

@@ -44,13 +44,14 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
             };
             part.Measure = () => planned.FillsBudget
                 ? new(1 - (budget.UntilEnd / whole), $"{progress.Done} runs")
-                : WorkShare.Of(progress.Done, planned.Runs.Length, "runs");
+                : WorkShare.Of(progress.Done, progress.Total, "runs");
             return new CampaignRunner(CarryOutAsync, context.Journal, progress, context.Queue)
             {
                 Jobs = order.Jobs,
                 Grace = budget.Grace,
                 FailsEarly = order.Kind.IsAboutChange,
                 Reserve = done => share < 1 ? TimeSpan.Zero : SortingTime.Reserve(order, done, context.HasFailed),
+                SpareTime = () => context.HasFailed ? TimeSpan.Zero : context.EstimateEarlier(),
                 Retries = () => !context.SkipsRepeats,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
             }.RunAsync(planned, budget.FindLeft(share), end.Token);

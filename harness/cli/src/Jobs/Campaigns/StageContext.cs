@@ -51,6 +51,9 @@ internal sealed class StageContext(StageRunner campaign, TimeSpan reserved)
     /// <summary>The parts of the stage's work, for the campaign's line of progress.</summary>
     public WorkProgress Progress { get; } = new();
 
+    /// <summary>Returns for how long the earlier stages that run beside this one will go on.</summary>
+    public Func<TimeSpan> EstimateEarlier { get; init; } = () => TimeSpan.Zero;
+
     /// <summary>Whether the stage was cut short by another one's failure, and has no result.</summary>
     public bool IsSkipped { get; set; }
 

@@ -44,11 +44,11 @@ internal sealed class StageRunner(
         using var work = new WorkGroup(_end.Token);
         var (progress, started) = (new WorkProgress(), new List<Task>());
         var (skipped, left) = (new string?[stages.Count], new string?[stages.Count]);
+        var parts = expected.Select(stage => progress.Add(stage.Time)).ToList();
         foreach (var (at, stage) in stages.Index())
         {
             var awaited = Task.WhenAll(started.Where((_, before) => !stage.MayStartBeside(stages[before])));
-            var part = progress.Add(expected[at].Time);
-            started.Add(work.Start(() => RunStageAsync(at, awaited, part)));
+            started.Add(work.Start(() => RunStageAsync(at, awaited, parts[at])));
         }
 
         await using (QueueProgress.Start(progress, StageTimes.Sum(expected), queue))
@@ -64,7 +64,13 @@ internal sealed class StageRunner(
         {
             await awaited;
             var reserved = stages.Skip(at + 1).Aggregate(TimeSpan.Zero, (sum, later) => sum + later.Reserve);
-            var (stage, context) = (stages[at], new StageContext(this, reserved) { Stop = work.End });
+            var stage = stages[at];
+            var context = new StageContext(this, reserved)
+            {
+                Stop = work.End,
+                EstimateEarlier = () => parts.Take(at)
+                    .Select(one => one.Measure().EstimateLeft(one.Cost, queue.Elapsed)).DefaultIfEmpty().Max(),
+            };
             part.Measure = () => context.Progress.Measure() is var share && share.Text is ""
                 ? share with { Text = stage.Name }
                 : share;

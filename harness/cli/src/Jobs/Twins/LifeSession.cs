@@ -70,7 +70,6 @@ internal static class LifeSession
             Approvals = approvals,
             MayExcuse = session.MayExcuseAsync,
             Progress = session.Print,
-            TierEnded = () => session.BasicLives.TrySetResult(),
             Sighted = session.Sight,
             Proven = session.Prove,
         };

@@ -66,12 +66,12 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
             _requests.Measure = _comparison.Measure;
             var sendRest = await _comparison.BeginAsync(empty, session.Fit(_request.Duration), stop);
             HasBegun = true;
-            if (_request.LivesDuration > TimeSpan.Zero && (!_request.LeavesRoom || _request.EndsAtMinimum))
+            if (_request.LivesDuration > TimeSpan.Zero && !_request.LeavesRoom)
             {
-                // The other requests would take the processors from the basic steps, which find more for their time.
+                // The other requests would take the processors from the lives, which find more for their time.
                 await pair.RenewAsync();
                 admission.Dispose();
-                await (_request.LeavesRoom ? Task.WhenAny(startLives(), session.BasicLives.Task) : startLives());
+                await startLives();
                 admission = await _queue.EnterAsync(item, stop);
             }
 
@@ -138,7 +138,9 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
             Derives = _request.Derives,
             SendsAll = _request.SendsAll,
             ExtraTime = session.Fit(_request.Duration + _request.ExtraTime) - session.Fit(_request.Duration),
-            MinDerived = !_request.HasMinimum ? 0 : _request.Touched.Count > 0 ? 2 * MinDerived : MinDerived,
+            MinDerived = _request is { HasMinimum: true, EndsAtMinimum: false }
+                ? MinDerived * (_request.Touched.Count > 0 ? 2 : 1)
+                : 0,
             EndsWhenSent = _request.EndsWhenSent,
             EndsAtMinimum = _request.EndsAtMinimum,
             IsBesideWork = isBesideWork,

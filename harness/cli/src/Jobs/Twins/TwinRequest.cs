@@ -63,7 +63,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether the comparison ends early once all requests are sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>Whether the comparison ends once its minimum is sent, and its lives and admin calls end.</summary>
+    /// <inheritdoc cref="TwinComparison.EndsAtMinimum"/>
     public bool EndsAtMinimum { get; init; }
 
     /// <summary>The candidate's features; null if it has yet to be probed.</summary>
@@ -114,7 +114,8 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
         ? new[] { LivesDuration, GuardTime is null ? UsualLives : ContainerLives }.Max()
         : LivesDuration;
 
-    public TimeSpan ExpectedRequestsDuration => Scope == ComparisonScope.Lives ? TimeSpan.Zero : Duration + ExtraTime;
+    public TimeSpan ExpectedRequestsDuration =>
+        Scope == ComparisonScope.Lives ? TimeSpan.Zero : EndsAtMinimum ? Duration / 6 : Duration + ExtraTime;
 
     public TimeSpan ExpectedDuration => ExpectedLivesDuration + ExpectedRequestsDuration;
 

@@ -36,9 +36,6 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
     public WorkProgress Progress { get; init; } = new();
 
-    /// <summary>Is completed once the basic steps of the lives have run.</summary>
-    public TaskCompletionSource BasicLives { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
     /// <summary>The report if the comparison ends now. It is unknown unless a failure is proven.</summary>
     public TwinReport ReportSoFar => _proven.Report;
 
