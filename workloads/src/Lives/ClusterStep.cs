@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Workloads.Lives;
 
@@ -20,6 +21,8 @@ internal abstract record ClusterStep
     public sealed record Call(string Method, string Json, int Node, int Group) : ClusterStep;
 
     public sealed record Sleep(TimeSpan Duration) : ClusterStep;
+
+    public sealed record Measure(MeasurementKind Kind) : ClusterStep;
 
     public sealed record Transfer(int Node, int Group) : ClusterStep;
 

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -30,6 +31,9 @@ internal sealed class RequestFile
     public bool TakesSnapshots => SnapshotCount < MaxSnapshotCount;
 
     public Route Route { get; private set; } = Route.Direct;
+
+    /// <summary>The key service that holds the KEK; null to leave that to the command.</summary>
+    public KeyServiceKind? KekService { get; private set; }
 
     public bool IsEncrypted { get; private set; }
 
@@ -140,6 +144,11 @@ internal sealed class RequestFile
                 return true;
             case "node-arg":
                 NodeArguments.Add(text);
+                return true;
+            case "kek-service":
+                KekService = text is "transit"
+                    ? KeyServiceKind.Transit
+                    : throw new FormatException("a file can name only the built-in service: write kek-service transit");
                 return true;
             case "setting":
                 Settings.Add(text);

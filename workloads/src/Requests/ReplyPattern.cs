@@ -14,6 +14,7 @@ internal static class ReplyPattern
     {
         (JsonObject { Count: 0 }, _) => !HasError(reply),
         (JsonObject bound, JsonValue) when bound["at-least"] is { } least => ReadNumber(reply) >= ReadNumber(least),
+        (JsonObject bound, JsonValue) when bound["at-most"] is { } most => ReadNumber(reply) <= ReadNumber(most),
         (JsonObject wanted, JsonObject given) => wanted.All(one => one is { Key: ReplyJson.Error, Value: JsonValue }
             ? given[one.Key] is { } error && ReadText(error).Contains(ReadText(one.Value), StringComparison.Ordinal)
             : Matches(one.Value, given[one.Key])),

@@ -40,6 +40,17 @@ internal sealed class CollectionCheckerTests
     }
 
     [Test]
+    public void A_report_says_that_no_collection_was_seen_unless_one_run_shows_it()
+    {
+        var (without, with) = (Judge(new RealCut("aged").Run), Judge(Collect(_ => false)));
+
+        Assert.That(CollectionChecker.DescribeUnseen([without]), Has.Length.EqualTo(1));
+        Assert.That(CollectionChecker.DescribeUnseen([without, with]), Is.Empty);
+
+        static RunVerdict Judge(RunRecord run) => RunVerdict.Judge(run, [new CollectionChecker()], default);
+    }
+
+    [Test]
     public void A_collected_live_value_is_a_violation()
     {
         var found = new CollectionChecker().Check(Collect(IsString), default).Violations;

@@ -1,4 +1,5 @@
 using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Replicas;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
@@ -34,6 +35,7 @@ internal static class Summary
         Append(text, "Scenario", ScenarioSection.Lines(run, verdict));
         Append(text, "Workarounds", verdict.Workarounds.Select(count => count.ToString()));
         Append(text, "Not tested", UntestedSection.Lines(verdict));
+        Append(text, "Not seen", CollectionChecker.DescribeUnseen([verdict]));
         Append(text, ReadableSection.Title, ReadableSection.Lines(verdict));
         Append(text, "Checkers", CheckerSection.Lines(verdict));
         Append(text, "Findings", FindingSection.Lines(run, verdict));

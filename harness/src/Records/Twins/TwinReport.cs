@@ -65,6 +65,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public ImmutableArray<string> NotCompared { get; init; } = [];
 
+    /// <summary>What the candidate's rows reveal without cleartext, and what grows with its keys.</summary>
+    public ImmutableArray<Measurement> Measurements { get; init; } = [];
+
     /// <summary>Informational messages that do not affect the verdict.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
@@ -181,6 +184,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         Differences = Differences.AddRange(other.Differences),
         Doubts = Doubts.AddRange(other.Doubts),
         NotCompared = NotCompared.AddRange(other.NotCompared),
+        Measurements = Measurements.AddRange(other.Measurements),
         Notes = Notes.AddRange(other.Notes),
         ErrorShares = ErrorShares.AddRange(other.ErrorShares),
         ExpiredExamples = ExpiredExamples.AddRange(other.ExpiredExamples),
@@ -203,6 +207,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public IEnumerable<string> ListScope() => Protocols.Select(protocol => protocol.Describe())
         .Concat(NotCompared.Select(what => $"Not compared: {what}"))
+        .Concat(Measurements.Select(one => one.Describe()))
         .Concat(Notes);
 
     /// <summary>Groups the differences by their change or probable bug, the worst first.</summary>

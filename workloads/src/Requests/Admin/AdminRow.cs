@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
@@ -15,6 +16,7 @@ internal static partial class AdminRow
 {
     public const string Start = "START", Rollout = "ROLLOUT", Lead = "LEAD", Kill = "KILL", Restart = "RESTART";
     public const string Join = "JOIN", Send = "SEND", Step = "STEP", Wiped = "wiped", With = "with";
+    public const string Measure = "MEASURE";
 
     [GeneratedRegex(@"\.(Raw)?(Get|List|Status|Configuration|Watch|Stream|Scan|Latest|Resync|Verify)",
         RegexOptions.ExplicitCapture, 60_000)]
@@ -23,7 +25,7 @@ internal static partial class AdminRow
     public static bool IsCall(Request row) => row.Operation.Contains('.', StringComparison.Ordinal);
 
     public static bool IsClusterStep(string operation) =>
-        operation is Start or Step or Rollout or Lead or Kill or Restart or Join;
+        operation is Start or Step or Rollout or Lead or Kill or Restart or Join or Measure;
 
     public static bool BeginsLife(Request row) => row.Operation == Start && Life.AllWorlds.Contains(row.Arguments);
 
@@ -54,6 +56,7 @@ internal static partial class AdminRow
             _ when IsCall(row) => new ClusterStep.Call(row.Operation, row.Arguments, node, group),
             (Start, _) => new ClusterStep.Found(words[0][0] - '0', words[1][0] - '0'),
             (Rollout, _) => new ClusterStep.Rollout([.. words]),
+            (Measure, _) => new ClusterStep.Measure(Measurement.ParseKind(words[0])!.Value),
             (Lead, _) => new ClusterStep.Transfer(node, group),
             (Kill, _) => new ClusterStep.Bounce(node, Change: null, Wipes: false),
             (Join, _) => new ClusterStep.Bounce(node, new() { Joins = true }, Wipes: true),
@@ -116,6 +119,8 @@ internal static partial class AdminRow
             (Rollout, var steps) => steps.All(RolloutAction.InOrder.Contains)
                 ? null
                 : $"some of {string.Join(", ", RolloutAction.InOrder)}",
+            (Measure, [var name]) when Measurement.ParseKind(name) is not null => null,
+            (Measure, _) => "row-sizes or rotation-calls",
             (Send, var names) => names.All(table.Sections.ContainsKey) ? null : "the names of earlier sections",
             _ => throw new FormatException($"{row.Operation} is not a step: write a call as Service.Method"),
         };
@@ -134,6 +139,7 @@ internal static partial class AdminRow
                 (Start or Step, _) when row.Arguments.Split(" @") is [var name, .. var from] =>
                     string.Join(' ', [LifeSteps.Find(name).Meaning, .. from]),
                 (Rollout, _) => $"take the rollout steps {row.Arguments}",
+                (Measure, _) => $"measure {row.Arguments}",
                 (Lead, _) => $"make n{node} the leader of group {group}",
                 (Join, _) => $"wipe n{node}, and start it with the flags for joining",
                 _ => $"{row.Operation.ToLowerInvariant()} n{node} {row.Arguments}".TrimEnd(),

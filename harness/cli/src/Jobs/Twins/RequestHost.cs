@@ -31,6 +31,7 @@ internal sealed class RequestHost : IAsyncDisposable
         {
             Unencrypted = !file.IsEncrypted && !file.IsAdmin,
             Groups = file.Groups ?? settings.Groups,
+            KekService = file.KekService ?? settings.KekService,
             NodeArgs = [.. file.NodeArguments, .. settings.NodeArgs],
             SnapshotCount = file.SnapshotCount,
         };

@@ -159,6 +159,7 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         var livesPart = Progress.Add(request.ExpectedLivesDuration);
         var (empty, tables) = (request.BeginReport(), new TableSession(this, judge, stored, disks.Path));
         TwinReport? ofLives = request.LivesDuration > TimeSpan.Zero ? null : empty, ofRequests = null, ofAdmin = null;
+        TwinReport? measured = empty;
         var lives = new Lazy<Task>(() => work.Start(RunLivesAsync));
         if (request.LeavesRoom || request.Scope == ComparisonScope.Lives)
             _ = lives.Value;
@@ -169,7 +170,8 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
         await work.TryWaitAsync();
 
         var all = (ofRequests ?? tables.DescribeSightings(Leave("requests")))
-            .Merge(ofAdmin ?? Leave("admin calls")).Merge(ofLives ?? Leave("lives"));
+            .Merge(ofAdmin ?? Leave("admin calls")).Merge(ofLives ?? Leave("lives"))
+            .Merge(measured ?? Leave("measurements"));
         await work.Start(async () => all = await judge.AddUnearnedAsync(all, MayExcuseAsync, work.End));
         if (!await work.TryWaitAsync() && all.Doubts.IsEmpty)
             all = all.Merge(Leave("trials of listed bugs"));
@@ -185,8 +187,16 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
         async Task RunLivesAsync()
         {
+            if (ofLives is null && request is { LivesMayOverrun: true, Settings.Unencrypted: false })
+                _ = work.Start(MeasureAsync);
             ofLives ??= Announce(await LifeSession.RunAsync(this, stored, livesPart, work.End), judge);
             livesPart.End();
+        }
+
+        async Task MeasureAsync()
+        {
+            measured = null;
+            measured = Announce(await new MeasurementSession(request, queue).RunAsync(stored, work.End), judge);
         }
 
         async Task CompareTablesAsync()

@@ -37,7 +37,7 @@ internal static class CampaignSummary
             .Where(cause => !cause.IsWarning && !CampaignProblems.Counts(cause, result.Campaign))
             .Select(CampaignProblems.Describe)
             .SelectMany(item => ItemText.FormatWhole($"accepted: {item.Text}", item).Prepend("")));
-        if (result.StageReports.Select(stage => stage.Summary).OfType<string>().ToList() is [_, ..] summaries)
+        if (result.StageReports.SelectMany(stage => stage.Overview).ToList() is [_, ..] summaries)
             lines.AddRange(["", .. summaries]);
         lines.AddRange(result.StageReports.SelectMany(stage => stage.Sections).Where(section => !section.IsEmpty)
             .SelectMany(Format));

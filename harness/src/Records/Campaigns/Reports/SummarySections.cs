@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -46,5 +48,7 @@ internal static class SummarySections
     [
         ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
         ("Not possible on this machine", [.. result.Campaign.Impossible]),
+        ("Not seen in any run", [.. CollectionChecker.DescribeUnseen(
+            [.. result.Outcomes.Select(run => run.Judgement).OfType<RunVerdict>()])]),
     ];
 }

@@ -25,6 +25,7 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
             Harm = Twins.FindHarm(),
             Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
+            Figures = Twins.Measurements.Select(one => one.Describe()),
             Problems = Twins.Verdict == Verdict.Unknown
                 ? [ReportItem.Problem(Verdict.Unknown, text)]
                 : items[true].Select(item => item with { Next = Advise(item) }).Concat(

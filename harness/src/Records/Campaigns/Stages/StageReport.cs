@@ -20,6 +20,11 @@ internal sealed record StageReport(string Name, ImmutableArray<StageCheck> Check
     /// <summary>One line for the report's overview, or null.</summary>
     public string? Summary { get; init; }
 
+    /// <summary>Further lines for the overview, on what was measured.</summary>
+    public IEnumerable<string> Figures { get; init; } = [];
+
+    public IEnumerable<string> Overview => Summary is null ? Figures : Figures.Prepend(Summary);
+
     /// <summary>The stage's failed and inconclusive items.</summary>
     public IEnumerable<ReportItem> Problems
     {

@@ -72,7 +72,7 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
 
     public ReportSection Disk => StolenDisk.Describe(result, Promises);
 
-    private IEnumerable<string> StageSummaries => result.StageReports.Select(stage => stage.Summary).OfType<string>();
+    private IEnumerable<string> StageSummaries => result.StageReports.SelectMany(stage => stage.Overview);
 
     /// <summary>Returns the sections for failures and inconclusive results, with portable replay commands.</summary>
     public IEnumerable<ReportSection> ListProblems() =>
