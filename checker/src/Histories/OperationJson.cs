@@ -79,7 +79,7 @@ internal static class OperationJson
         JsonTokenType.StartArray or JsonTokenType.StartObject when reader.CurrentDepth > JsonText.MaxDepth =>
             throw new FormatException(JsonText.TooDeep),
         JsonTokenType.StartArray => ReadItems(ref reader),
-        JsonTokenType.StartObject => ReadPairs(ref reader),
+        JsonTokenType.StartObject => ReadPairs(ref reader).AsUnordered(),
         _ => OperationValue.Nil,
     };
 

@@ -11,6 +11,8 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// </summary>
 public readonly record struct OperationValue
 {
+    private const long Unordered = 1;
+
     private static readonly object Number = new();
 
     private readonly object? _content;
@@ -99,7 +101,7 @@ public readonly record struct OperationValue
     public bool Equals(OperationValue other)
     {
         if (ReferenceEquals(_content, other._content))
-            return _number == other._number;
+            return !IsNumber || _number == other._number;
         return _content switch
         {
             string mine => other._content is string theirs && string.Equals(mine, theirs, StringComparison.Ordinal),
@@ -145,9 +147,15 @@ public readonly record struct OperationValue
     /// </summary>
     internal bool IsWord => _content is Word;
 
+    /// <summary>Whether the value was written as a set or a map, so that its order means nothing.</summary>
+    internal bool IsUnordered => Count >= 0 && _number == Unordered;
+
     internal bool IsListOrNil => IsNil || Count >= 0;
 
     internal bool IsNumber => ReferenceEquals(_content, Number);
+
+    /// <summary>Marks a list as <see cref="IsUnordered"/>. It stays equal to other lists with the same items.</summary>
+    internal OperationValue AsUnordered() => new(_content, Unordered);
 
     // Values are often consecutive numbers: spread them over all bits.
     private static int HashOf(long number) => (int)(((ulong)number * 0x9E3779B97F4A7C15) >> 32);

@@ -39,7 +39,10 @@ internal readonly record struct ScoreRange(double Least, double Highest)
 
     public override string ToString() => $"{ToValue(Least)} to {ToValue(Highest)}";
 
-    private static double ParseBound(string bound, Func<double, double> exclude) => bound is ['(', .. var open]
-        ? exclude(ParseScore(OperationValue.Of(open)))
-        : ParseScore(OperationValue.Of(bound));
+    private static double ParseBound(string bound, Func<double, double> exclude) => bound switch
+    {
+        ['(', .. var open] => exclude(ParseBound(open, exclude: same => same)),
+        _ when ParseScore(OperationValue.Of(bound)) is not double.NaN and var score => score,
+        _ => throw new FormatException("NaN is not a score"),
+    };
 }

@@ -73,7 +73,10 @@ internal static class SortedSetCalls
             answered = answered[1][1];
         if (!answered.IsListOrNil)
             throw new FormatException($"{CallText.OfValue(answered)} is not a list of members");
-        var shown = OperationValue.Of([.. (answered.Items ?? []).Select(ParsePair)]);
+        var pairs = (answered.Items ?? []).Select(ParsePair);
+        if (answered.IsUnordered)
+            pairs = pairs.OrderBy(one => ScoreRange.ParseScore(one[1])).ThenBy(one => one[0].Text!, Utf8Order.Instance);
+        var shown = OperationValue.Of([.. pairs]);
         return asked.IsNil ? shown : OperationValue.Of(asked, shown);
     }
 
@@ -85,6 +88,8 @@ internal static class SortedSetCalls
             FunctionName.Incr when asked.Count < 0 => OperationValue.Of(ParseMember(asked), 1),
             _ => ParsePair(asked),
         };
+        if (value.Count == 2 && double.IsNaN(ScoreRange.ParseScore(value[1])))
+            throw new FormatException("NaN is not a score");
         if (answered.IsNil || (answered.Count < 0 && answered == asked))
             return value;
         return (function, answered.Count == 2 && ParseMember(answered[0]) == value[0] ? $"{answered[1]}" : null) switch

@@ -52,7 +52,7 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
             End => throw new FormatException("the text ends in the middle of a value"),
             (byte)'[' => ReadItems((byte)']'),
             (byte)'(' => ReadItems((byte)')'),
-            (byte)'{' => ReadMap(),
+            (byte)'{' => ReadMap().AsUnordered(),
             (byte)'"' => OperationValue.Of(ReadString()),
             (byte)'\\' => ReadCharacter(),
             (byte)'#' => ReadDispatch(),
@@ -206,7 +206,7 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         switch (_at < _text.Length ? _text[_at] : End)
         {
             case (byte)'{':
-                return ReadItems((byte)'}');
+                return ReadItems((byte)'}').AsUnordered();
             case (byte)'"':
                 return OperationValue.Of(words.Names.Get(Skip()[1..^1]));
             case (byte)'\'' or (byte)'<':

@@ -20,6 +20,8 @@ internal sealed class WholeSetTests
     [TestCase("add [a 4]; read \"(4 9\" -> [[a 4]]", "wrong-order")]
     [TestCase("add [a 4]; incr [a 2.5] -> [a 7]; read [[a 6.5]]", "not-linearizable")]
     [TestCase("add [a 4]; remove a -> [a false]; read []", "not-linearizable")]
+    [TestCase("add [b 1]; add [a 2]; read [[a 2] [b 1]]", "wrong-order")]
+    [TestCase("add [b 1]; add [a 2]; read [1 9] -> {a 2}", "left-out")]
     public void An_impossible_history_is_invalid(string history, string kind)
     {
         var result = CallScript.Check(Model, history);
@@ -32,6 +34,7 @@ internal sealed class WholeSetTests
     [TestCase("add [a 4]; read \"(4 9\" -> []")]
     [TestCase("add? [a 4]; incr? [a 1.5]; incr a; read [[a 6.5]]; remove a -> [a true]; incr [a -2] -> [a -2]")]
     [TestCase("add [a 4]; read [1.0 9.0] -> {:bounds [1.0 9.0], :members [[a 4.0]]}")]
+    [TestCase("add [b 1]; add [a 2]; read {a 2, b 1}; read #{[a 2] [b 1]}")]
     public void A_possible_history_is_valid(string history) =>
         Assert.That(CallScript.Check(Model, history).Verdict, Is.EqualTo(Verdict.Valid));
 
@@ -46,6 +49,8 @@ internal sealed class WholeSetTests
     [TestCase("add [a 1]; read \"1..9\" -> []", "its range is not two scores")]
     [TestCase("add [a 1]; read [1 9 limit] -> []", "its range is not two scores")]
     [TestCase("add [a 1]; read [a z] -> []", "a is not a score")]
+    [TestCase("add [a ##NaN]; read [[a ##NaN]]", "NaN is not a score")]
+    [TestCase("add [a 1]; read [##NaN 9] -> [[a 1]]", "NaN is not a score")]
     public void A_value_that_cannot_be_read_is_bad_input(string history, string reason)
     {
         var error = Assert.Throws<MalformedHistoryException>(() => CallScript.Check(Model, history))!;
