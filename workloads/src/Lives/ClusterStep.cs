@@ -78,8 +78,15 @@ internal abstract record ClusterStep
     /// <summary>Writes every kind of row in every protocol.</summary>
     public sealed record FillAll : ClusterStep;
 
-    /// <summary>Sends the last accepted bootstrap or rotation again.</summary>
-    public sealed record Repeat : ClusterStep;
+    /// <summary>Sends an accepted key change again.</summary>
+    public sealed record Repeat : ClusterStep
+    {
+        /// <summary>The kind of call whose last one is sent; null for the last bootstrap or rotation.</summary>
+        public KeyVerb? Verb { get; init; }
+
+        /// <summary>Whether a rotation's key gets an unused id.</summary>
+        public bool TakesNewId { get; init; }
+    }
 
     /// <summary>Sends a second call while the first waits for the paused follower.</summary>
     public sealed record Overlap(KeyCall First, KeyCall Second, bool Cancels) : ClusterStep;
@@ -108,7 +115,7 @@ internal abstract record ClusterStep
     /// <summary>Intrudes on a window with all the requests that cannot disturb each other.</summary>
     public sealed record Clients : ClusterStep;
 
-    /// <summary>Takes a start or a call, and interferes with the subject's sidecar meanwhile.</summary>
+    /// <summary>Takes a start or a call together with something else, such as damage to the sidecar.</summary>
     public abstract record Hindered(ClusterStep Inner) : ClusterStep;
 
     /// <summary>Takes a step while the disk of the sidecar is full.</summary>

@@ -45,6 +45,9 @@ internal static class GuardSteps
         [Life.Voters] => CreateVoters(name, "two voters"),
         [Life.VoterGroups] => CreateVoters(name, "two voters with two Raft groups"),
         [Life.ThreeVoters] => CreateVoters(name, "three voters"),
+        [Life.Cluster] => CreateVoters(name, "three voters"),
+        [Life.GroupCluster] => CreateVoters(name, "three voters with two Raft groups"),
+        [Life.VaultCluster] => CreateVoters(name, "three voters whose KEK is in a key service"),
         ["restart-follower"] =>
             Create(name, "kill and restart the follower", new RestartFollower()) with { NeedsPair = true },
         ["hold", ..] and var words => WindowSteps.Parse(words),

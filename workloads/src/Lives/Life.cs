@@ -11,6 +11,7 @@ internal sealed class Life
 {
     public const string Lone = "lone", Groups = "groups", Pair = "pair";
     public const string Voters = "voters", VoterGroups = "voter-groups", ThreeVoters = "three-voters";
+    public const string Cluster = "cluster", GroupCluster = "cluster-groups", VaultCluster = "cluster-vault";
 
     private string? _text, _triggerText;
 
@@ -19,11 +20,13 @@ internal sealed class Life
         (Parent, Step, From) = (parent, step, from);
         (World, Depth) = (parent?.World ?? step.Name, (parent?.Depth ?? -1) + 1);
         Size = parent?.Size ?? step.Action as ClusterStep.Found ?? new(
-            World switch { Lone or Groups => 1, ThreeVoters => 3, _ => 2 }, World is Groups or VoterGroups ? 2 : 1);
+            World is Lone or Groups ? 1 : World == ThreeVoters || IsCluster ? 3 : 2,
+            World is Groups or VoterGroups or GroupCluster ? 2 : 1);
+        IsTimed = step.IsTimed || IsCluster || parent?.IsTimed == true;
         Fault = step.IsFault ? this : parent?.Fault;
         IsDamaged = (step.IsFault && !step.IsHarmless) || (parent?.IsDamaged == true && !IsRepair());
         IsStopped = step.Action is ClusterStep.Stop || (parent?.IsStopped == true && !step.IsStart);
-        Phase = (parent?.Phase ?? LifePhase.Clear, (step.Action as KeyCall)?.Verb) switch
+        Phase = (parent?.Phase ?? LifePhase.Clear, step.Call?.Verb) switch
         {
             (LifePhase.Clear, KeyVerb.Bootstrap) => LifePhase.Bootstrapped,
             (LifePhase.Bootstrapped, KeyVerb.EnableStorage) => LifePhase.StorageOnly,
@@ -37,8 +40,9 @@ internal sealed class Life
     /// <summary>The first steps of the lives that are generated.</summary>
     public static ImmutableArray<string> Worlds { get; } = [Lone, Pair, Groups];
 
-    /// <summary>Every first step. Only guard cases and files begin with voters.</summary>
-    public static ImmutableArray<string> AllWorlds { get; } = [.. Worlds, Voters, VoterGroups, ThreeVoters];
+    /// <summary>Every first step. The search begins no life with voters.</summary>
+    public static ImmutableArray<string> AllWorlds { get; } =
+        [.. Worlds, Voters, VoterGroups, ThreeVoters, Cluster, GroupCluster, VaultCluster];
 
     /// <summary>This step sequence without its last step; null if it has only the initial start.</summary>
     public Life? Parent { get; }
@@ -65,6 +69,9 @@ internal sealed class Life
     /// <summary>Whether every node has been killed, so that the steps only change the copies of their files.</summary>
     public bool IsStopped { get; }
 
+    /// <summary>Whether timing decides on its keys, rows and replies, so that only its violations count.</summary>
+    public bool IsTimed { get; }
+
     public LifePhase Phase { get; }
 
     public bool HasKeys => Phase != LifePhase.Clear;
@@ -80,7 +87,13 @@ internal sealed class Life
     public bool IsPair => Size.Nodes > 1;
 
     /// <summary>Whether the nodes are voters that reach each other through proxies.</summary>
-    public bool HasVoters => World is Voters or VoterGroups or ThreeVoters;
+    public bool HasVoters => World is Voters or VoterGroups or ThreeVoters || IsCluster;
+
+    /// <summary>Whether it runs on the three voters of <see cref="LawfulLives"/>.</summary>
+    public bool IsCluster => World is Cluster or GroupCluster or VaultCluster;
+
+    /// <summary>Whether the values that it writes compress well.</summary>
+    public bool Compresses => IsCluster || Has("compressible");
 
     /// <summary>The cluster and the rollout's progress, as guards.txt writes them.</summary>
     public string PhaseName => World switch
@@ -89,7 +102,7 @@ internal sealed class Life
         Pair => "P",
         Voters => "V",
         VoterGroups => "W",
-        ThreeVoters => "T",
+        ThreeVoters or Cluster or GroupCluster or VaultCluster => "T",
         _ => "",
     } + (HasKeys ? Stage : "N");
 
@@ -118,7 +131,7 @@ internal sealed class Life
 
     /// <summary>Whether the last step is a rotation that does not wait for the follower to register.</summary>
     public bool LeavesRegistrationOpen =>
-        IsPair && Step.Name == "rotate-storage" && EncryptsStorage && !IsFollowerDown;
+        IsPair && !IsCluster && Step.Name == "rotate-storage" && EncryptsStorage && !IsFollowerDown;
 
     /// <exception cref="FormatException">A step is unknown or out of place.</exception>
     public static Life Parse(string text)
@@ -164,6 +177,7 @@ internal sealed class Life
             _ when AllWorlds.Contains(step.Name) => "begin another life with it",
             { Verb: "old" } when !(from >= 0 && from <= Depth) => $"name an earlier step, from @0 to @{Depth}",
             { Verb: not "old" } when parts.Length > 1 => "leave out the @",
+            _ when LawfulSteps.FindWorld(step.Action, this) is { } world => $"begin the life with {world}",
             { Action: ClusterStep.Window or ClusterStep.RestartFollower } when !HasVoters =>
                 $"begin the life with {Voters}",
             { NeedsPair: true, Action: not (ClusterStep.Window or ClusterStep.RestartFollower) }
@@ -187,19 +201,28 @@ internal sealed class Life
     public Life? Remove(int depth)
     {
         var steps = ListPrefixes();
-        return steps[depth] is { Step.IsFault: true } or { IsStopped: true } or { Parent.IsStopped: true }
+
+        // Each try on a cluster takes many seconds, so only the plainer lives are tried.
+        return IsCluster || steps[depth] is { Step.IsFault: true } or { IsStopped: true } or { Parent.IsStopped: true }
             ? null
             : steps.Skip(depth + 1).Aggregate(
                 steps[depth - 1], (life, next) => life.Then(next.Step, next.From >= depth ? next.From - 1 : next.From));
     }
 
     /// <summary>
-    /// Lists this sequence on one node with one group, and with the usual key ids, where that is another.
+    /// Lists this sequence on one node with one group, and with the usual key ids, where that is another. On a
+    /// cluster, lists it with only plain key changes before its last change, and before the one before that.
     /// </summary>
     public IEnumerable<Life> ListPlainer()
     {
         var steps = ListPrefixes(after: 0);
-        if (World != Lone
+        foreach (var change in steps.Where(life => IsCluster && life.Step.Call is not null).TakeLast(2).Reverse())
+        {
+            if (Simplify(change.Depth - 1) is var other && $"{other}" != $"{this}")
+                yield return other;
+        }
+
+        if (World != Lone && !IsCluster
             && steps.TrueForAll(life => life.Step is { NeedsPair: false, Action: not KeyCall { Group: > 1 } }))
         {
             // Each step of a pair ends with a write.
@@ -211,6 +234,15 @@ internal sealed class Life
 
         if (Has("bootstrap other-ids"))
             yield return Parse($"{this}".Replace("bootstrap other-ids", "bootstrap", StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns this sequence with only plain key changes in place of its first steps.</summary>
+    public Life Simplify(int count)
+    {
+        var steps = ListPrefixes(after: 0);
+        return steps.Take(count).Select(life => life.Step.Call).OfType<KeyCall>()
+            .Select(call => KeyCall.Spell(call.Verb)).Concat(steps.Skip(count).Select(life => life.LastStep))
+            .Aggregate(Parse(World), (life, step) => life.Then(step));
     }
 
     /// <summary>Returns this sequence truncated at each step later than step <c>after</c>, shortest first.</summary>

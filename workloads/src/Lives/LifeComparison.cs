@@ -47,6 +47,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     public FeatureLives Features { get; init; } = new(FeatureSurvey.Empty);
 
+    /// <summary>Chooses the lives that get an ending; null if none does.</summary>
+    public LifeEndings? Endings { get; init; }
+
     /// <summary>
     /// The time for which the guard cases may overrun, if not all of them are required; otherwise null.
     /// </summary>
@@ -169,17 +172,31 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var trials = await _replays.RunStepsAsync(life, after, lane, MayBeDisturbed, Stop)
             ?? await _replays.RunStepsAsync(life, after, lane, _ => false, Stop);
         List<LifeTrial> first = [.. trials!];
+        await EndAsync(trials, lane);
         _ = _work.Start(async () =>
         {
             await CheckAsync(trials);
             if (guard is not null)
                 Coverage.AddCase(guard, first);
         });
+        if (guard is not null && !IsOver() && LawfulLives.FindRest(life, first[^1].Life) is { } rest)
+            await RunRestAsync(rest, lane);
 
         // Load cannot explain differences in over a third of the windows, so the retries stop there.
         bool MayBeDisturbed(List<LifeTrial> all) => life.HasVoters
             && all.Exists(one => one.Differs || one.Missed is not null)
             && Interlocked.Increment(ref _disturbed) <= 1 + (Guards.Count(one => one.Life.HasVoters) / 3);
+    }
+
+    /// <summary>Tests what a violation has cut off from a lawful life, so that one bug does not hide another.</summary>
+    private async Task RunRestAsync(Life rest, LifeLane lane)
+    {
+        var trials = (await _replays.RunStepsAsync(rest, after: 0, lane, _ => false, Stop))!;
+        var reached = trials[^1].Life;
+        await EndAsync(trials, lane);
+        _ = _work.Start(() => CheckAsync(trials));
+        if (!IsOver() && LawfulLives.FindRest(rest, reached) is { } next)
+            await RunRestAsync(next, lane);
     }
 
     /// <summary>Runs the example of an approval. It is checked once the other lines are known to count.</summary>
@@ -262,6 +279,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
             // The explorer repairs each kind of refusal only once, but a changed one may be what destroys the keys.
             var repaired = trials[^1].Differs ? await _replays.RepairAsync(trials[^1], lane, Stop) : null;
+            await EndAsync(trials, lane);
             var check = _work.Start(async () =>
             {
                 Offer(await CheckAsync(trials), lane);
@@ -271,6 +289,13 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
             lock (_extending)
                 _extending.Add(check);
         }
+    }
+
+    /// <summary>Adds the trials of the life's ending, if it gets one.</summary>
+    private async Task EndAsync(List<LifeTrial> trials, LifeLane lane)
+    {
+        if (Endings?.Find(trials) is { } whole)
+            trials.AddRange((await _replays.RunStepsAsync(whole, trials[^1].Life.Depth, lane, _ => false, Stop))!);
     }
 
     private async Task<List<LifeTrial>> RunWithFollowUpsAsync(Life life, LifeLane lane)

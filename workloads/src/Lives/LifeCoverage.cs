@@ -97,7 +97,8 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
             _unsupported.Count > 0 ? $"the build lacks {string.Join(", ", _unsupported)}" : null,
             _off.Count > 0 ? $"{string.Join(", ", _off)}, whose format is not known" : null,
             _cases < guards.Count && !NeedsAllCases
-                ? $"{guards.Count - _cases} guard cases, which are too slow in containers: compare binaries to run all"
+                ? $"{guards.Count - _cases} guard cases, which are too slow in containers, among them all windows and "
+                    + "the lawful operations on a cluster: compare binaries to run all"
                 : null,
             _skippedCases > 0
                 ? $"{_skippedCases} guard cases need what the build or the driver lacks: {string.Join(", ", _lacking)}"

@@ -61,7 +61,10 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
                 continue;
             trials.Add(await RunAsync(life, TrialKind.First, stop));
             ran?.Invoke(trials);
-            if (trials[^1].Candidate.IsUnsupported)
+
+            // After a violation, the later steps of a cluster would only repeat it or wait in vain.
+            if (trials[^1].Candidate is var last
+                && (last.IsUnsupported || (life.IsCluster && last[LifeOutcome.Violations].Count > 0)))
                 break;
         }
 

@@ -25,7 +25,7 @@ internal static class LifeOffers
     /// <param name="exit">The signature of the node's exit or refusal; null if it runs.</param>
     public static IEnumerable<(Life Next, int Tier, string Detail)> List(Life life, string? exit) => life switch
     {
-        { Depth: >= MaxDepth } or { Step.Verb: "lead" or "stall" or "undo" } => [],
+        { Depth: >= MaxDepth } or { Step.Verb: "lead" or "stall" or "undo" } or { IsTimed: true } => [],
         _ when life.Depth - life.Fault?.Depth > MaxAfterFault => [],
         _ when exit is not null => ListRecoveries(life).Select(
             step => (life.Then(step), step == "retry" ? 2 : 0, $"{exit} {life.Step.Verb}")),

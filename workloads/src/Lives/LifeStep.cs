@@ -23,6 +23,9 @@ internal sealed record LifeStep(string Name, string Meaning, ClusterStep Action,
     /// <summary>The start that this step makes from copies of the nodes' files; null if it makes none.</summary>
     public ClusterStep.Restart? Start => ((Action as ClusterStep.Hindered)?.Inner ?? Action) as ClusterStep.Restart;
 
+    /// <summary>The call that this step makes, alone or in a lawful circumstance; null if it makes none.</summary>
+    public KeyCall? Call => ((Action as LawfulStep.Amid)?.Inner ?? Action) as KeyCall;
+
     public bool IsStart => Start is not null || Action is ClusterStep.Found;
 
     /// <summary>
@@ -40,6 +43,9 @@ internal sealed record LifeStep(string Name, string Meaning, ClusterStep Action,
 
     /// <summary>Whether the fault is a setting that a node may refuse, but that does no harm if it starts.</summary>
     public bool IsUnusedSetting { get; init; }
+
+    /// <summary>Whether its outcome depends on timing, so that it makes its life <see cref="Life.IsTimed"/>.</summary>
+    public bool IsTimed { get; init; }
 
     public bool NeedsPair { get; init; }
 

@@ -33,10 +33,13 @@ internal static class LifeSteps
     public static LifeStep Find(string name) => FindCurrent(RemovedNames.MigrateSteps(name));
 
     private static LifeStep FindCurrent(string name) => All.FirstOrDefault(step => step.Name == name)
-        ?? FeatureSteps.Parse(name)
+        ?? FeatureSteps.Parse(name) ?? LawfulSteps.Parse(name)
         ?? GuardSteps.Parse(name) ?? throw new FormatException(LifeSyntax.DescribeUnknownStep(
             name,
-            [.. All.Select(step => step.Name).Except(Life.AllWorlds, StringComparer.Ordinal), .. GuardTable.Steps]));
+            [
+                .. All.Select(step => step.Name).Except(Life.AllWorlds, StringComparer.Ordinal), .. GuardTable.Steps,
+                .. LawfulLives.Steps,
+            ]));
 
     private static IEnumerable<LifeStep> ListKeyChanges() => new[]
     {

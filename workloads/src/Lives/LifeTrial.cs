@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <param name="Base">Null if there is no base, or if it lacks an earlier step.</param>
 internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candidate, TrialKind Kind = TrialKind.First)
 {
-    public bool Differs => Base is { } old && old != Candidate
+    public bool Differs => !Life.IsTimed && Base is { } old && old != Candidate
         && (old.HasCrashed != Candidate.HasCrashed
             || LifeOutcome.Fields.Any(DiffersIn));
 
@@ -36,7 +36,7 @@ internal sealed record LifeTrial(Life Life, LifeOutcome? Base, LifeOutcome Candi
     public bool ShowsHarm =>
         Candidate.HasCrashed || Candidate[LifeOutcome.Violations].Any(found => found != LifeViolations.NotServing);
 
-    public bool DiffersIn(string field) => !Base![field].SetEquals(Candidate[field])
+    public bool DiffersIn(string field) => !Life.IsTimed && !Base![field].SetEquals(Candidate[field])
         && !ListCompared(Base, field).ToHashSet(StringComparer.Ordinal).SetEquals(ListCompared(Candidate, field));
 
     /// <summary>Lists one side's facts, without those that could not be read on either build.</summary>

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -36,20 +37,61 @@ internal sealed class KeyCalls(StepContext step)
     {
         var (send, change) = await PrepareAsync(call, step.Leader);
         step.Outcome.Add(LifeOutcome.Answer, await send(step.Timeout));
-        Acknowledge(call);
-        if (!call.IsCutover && change is not null)
-            step.State = step.State with { LastCall = change };
+        Acknowledge(call, change);
         if (call.AwaitsTimers)
             await step.RunOutTimersAsync(StepContext.TimerPeriod);
     }
 
-    public async Task RepeatAsync()
+    public async Task RepeatAsync(ClusterStep.Repeat repeat)
     {
-        if (step.State.LastCall is { } call)
-            await call.SendAsync(step.Leader.Encryption, step.Timeout, step.Stop);
-        else
+        var (_, sent) = step.State.Changes.LastOrDefault(
+            one => repeat.Verb is null ? !one.Call.IsCutover : one.Call.Verb == repeat.Verb);
+        if (sent is null)
+        {
             step.Outcome.Add(LifeOutcome.Answer, "there was no call to repeat");
+            return;
+        }
+
+        if (repeat.TakesNewId)
+            sent = sent with { Storage = Renumber(sent.Storage), Raft = Renumber(sent.Raft) };
+        await sent.SendAsync(step.Leader.Encryption, step.Timeout, step.Stop);
+
+        DataKey? Renumber(DataKey? key) => key is null ? null : new(++_lastKey, key.Wrapped);
     }
+
+    public async Task RotateOftenAsync(int times)
+    {
+        for (var turn = 1; turn <= times && step.CanServe && !step.IsStalled; turn++)
+        {
+            await SendAsync(new(KeyVerb.RotateStorage));
+            await SendAsync(new(KeyVerb.RotateRaft));
+            await new LifeClient(step).WriteAsync($"-{turn}");
+        }
+    }
+
+    public async Task<Change> PrepareChangeAsync(KeyCall call) =>
+        new(call, (await PrepareAsync(call, step.Leader)).Change!);
+
+    /// <summary>Sends a key change that may fail, and returns whether it is accepted.</summary>
+    public async Task<bool> TryAsync(Change change)
+    {
+        var sending = change.Sent.SendAsync(step.Leader.Encryption, step.Timeout, step.Stop);
+        change.Answer = await StepContext.AnswerAsync(sending);
+        return change.Answer == LifeOutcome.Accepted;
+    }
+
+    /// <summary>Sends a key change anew until it is accepted or the leader has applied it. Null is none.</summary>
+    public Task FinishAsync(Change? change) => change is null ? Task.CompletedTask : step.WaitAsync(async () =>
+    {
+        if (change.Answer == LifeOutcome.Accepted || change.IsIn(await step.Leader.ReadSidecarAsync(step.Stop))
+            || await TryAsync(change = await PrepareChangeAsync(change.Call)))
+        {
+            Acknowledge(change.Call, change.Sent);
+            return null;
+        }
+
+        return new PendingWait("the call keeps failing", "the call was not accepted", change.Answer);
+    });
 
     /// <summary>
     /// Overlaps two calls by pausing a follower so that the first blocks. The follower is first promoted to voter,
@@ -80,8 +122,11 @@ internal sealed class KeyCalls(StepContext step)
     }
 
     /// <summary>Notes an accepted call. After a cutover, no new value may be stored in cleartext.</summary>
-    public void Acknowledge(KeyCall call)
+    /// <param name="sent">The key change that was sent, if it can be repeated.</param>
+    public void Acknowledge(KeyCall call, KeyChangeCall? sent = null)
     {
+        if (sent is not null)
+            step.State = step.State with { Changes = step.State.Changes.Add((call, sent)) };
         if (call.IsCutover)
             step.State =
                 step.State with { Audit = step.State.Audit.Reach(call.IsOfRaft ? Phase.Phase2 : Phase.Phase1) };
@@ -192,5 +237,18 @@ internal sealed class KeyCalls(StepContext step)
             return new(
                 id, size is { } length ? wrapped.ToArray().Concat(new byte[length]).Take(length).ToArray() : wrapped);
         }
+    }
+
+    /// <summary>A key change with all its arguments, whose outcome may stay open for a while.</summary>
+    public sealed record Change(KeyCall Call, KeyChangeCall Sent)
+    {
+        public string? Answer { get; set; }
+
+        public bool IsIn(Sidecar? sidecar) => sidecar is not null && Call.Verb switch
+        {
+            KeyVerb.EnableStorage => sidecar.StorageEnvelopeActive,
+            KeyVerb.EnableRaft => sidecar.RaftCutover != 0,
+            _ => sidecar.Keys.ContainsKey((Sent.Storage ?? Sent.Raft)!.Id),
+        };
     }
 }

@@ -2,6 +2,7 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Redis;
@@ -23,22 +24,23 @@ internal sealed class LifeClient(StepContext step)
     /// </summary>
     private const string Raw = "r.", Text = "s.";
 
-    private const int ValueLength = 40;
+    private const int ValueLength = 40, Padding = 200;
 
-    public static string NameLoss(Canary written) => IsRaw(written) ? LifeViolations.LostPut : LifeViolations.LostSet;
+    private static readonly TimeSpan TryTimeout = TimeSpan.FromSeconds(1);
 
-    public async Task WriteAsync()
+    public static string NameLoss(Canary written) =>
+        IsRaw(written.Key) ? LifeViolations.LostPut : LifeViolations.LostSet;
+
+    /// <param name="suffix">Ends the keys, if the step writes more than once.</param>
+    public async Task WriteAsync(string suffix = "")
     {
-        await WriteAsync("RawPut", Raw, (key, value, isRetry) =>
+        await WriteAsync("RawPut", $"{Raw}{step.Life.Depth}{suffix}", (key, value, isRetry) =>
         {
             // The clock lease in a stored folder runs out, and a follower cannot renew it.
             var node = step.Subject.IsRunning && !isRetry ? step.Subject : step.Leader;
-            var request = new RawPutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFrom(value) };
-            return AnswerAsync(
-                $"RawPut {key} on {node.Id}",
-                node.Ports[0].CallAsync("/RawKV/RawPut", request, RawPutResponse.Parser, step.Timeout, step.Stop));
+            return AnswerAsync($"RawPut {key} on {node.Id}", PutAsync(node, key, value, step.Timeout));
         });
-        await WriteAsync("SET", Text, async (key, value, _) =>
+        await WriteAsync("SET", $"{Text}{step.Life.Depth}{suffix}", async (key, value, _) =>
             await step.Leader.SendAsync([RespCommand.Of("SET", key).With(value)], step.Timeout, step.Stop) switch
             {
                 [{ IsOk: true }, ..] => LifeOutcome.Accepted,
@@ -46,15 +48,43 @@ internal sealed class LifeClient(StepContext step)
             });
     }
 
-    /// <summary>Reads each acknowledged value from the node under test, by key and by scan.</summary>
-    public async Task ReadAsync()
+    /// <summary>Offers the leader two values that it may refuse. It must keep those that it acknowledges.</summary>
+    public async Task TryWriteAsync()
     {
-        var byKind = step.State.Audit.Written.ToLookup(IsRaw);
+        var (raw, text) = ($"{Raw}{step.Life.Depth}-amid", $"{Text}{step.Life.Depth}-amid");
+        var put = PutAsync(step.Leader, raw, CreateValue(raw), TryTimeout);
+        if (await StepContext.AnswerAsync(put) == LifeOutcome.Accepted)
+            Acknowledge(raw);
+        var set = RespCommand.Of("SET", text).With(CreateValue(text));
+        if (await step.Leader.SendAsync([set], TryTimeout, step.Stop) is [{ IsOk: true }])
+            Acknowledge(text);
+    }
+
+    /// <summary>Writes a key that no audit knows to a group, counted from 1, and returns whether that worked.</summary>
+    public async Task<bool> ProbeAsync(ScriptedNode node, int group) =>
+        await StepContext.AnswerAsync(PutAsync(node, ShardLayout.ProbeKey(group), [1], step.Timeout))
+            == LifeOutcome.Accepted;
+
+    /// <summary>Waits until a new leader takes writes in each group.</summary>
+    public async Task AwaitWritesAsync(ScriptedNode node)
+    {
+        foreach (var group in Enumerable.Range(1, step.Cluster.Groups))
+        {
+            await step.WaitAsync(async () => await ProbeAsync(node, group) ? null
+                : await step.Scripted.FindLagAsync(step.Timeout, step.Stop)
+                    ?? new("the leader takes no writes", $"{node.Id} took no write"));
+        }
+    }
+
+    /// <summary>Reads each acknowledged value from a leader, by key and by scan.</summary>
+    public async Task ReadAsync(ScriptedNode node)
+    {
+        var byKind = step.State.Audit.Written.ToLookup(written => IsRaw(written.Key));
         foreach (var written in byKind[true])
         {
             var request = new RawGetRequest { Key = ByteString.CopyFromUtf8(written.Key) };
-            if (await CallAsync("RawGet", $"RawGet {written.Key}", request, RawGetResponse.Parser) is { } reply)
-                Check(written, reply.Value.Memory);
+            if (await CallAsync(node, "RawGet", $"RawGet {written.Key}", request, RawGetResponse.Parser) is { } reply)
+                Check(node, written, reply.Value.Memory);
         }
 
         var range = new RawScanAtRequest
@@ -63,18 +93,18 @@ internal sealed class LifeClient(StepContext step)
             EndKey = ByteString.CopyFromUtf8($"{Raw}~"),
             Limit = 1000,
         };
-        if (await CallAsync("RawScanAt", "RawScanAt", range, RawScanAtResponse.Parser) is { } scan)
+        if (await CallAsync(node, "RawScanAt", "RawScanAt", range, RawScanAtResponse.Parser) is { } scan)
         {
             var found = scan.Kv.ToLookup(one => one.Key.ToStringUtf8(), StringComparer.Ordinal);
             foreach (var written in byKind[true])
-                Check(written, found[written.Key].FirstOrDefault()?.Value.Memory ?? default);
+                Check(node, written, found[written.Key].FirstOrDefault()?.Value.Memory ?? default);
         }
 
         var unread = byKind[false].ToList();
         for (var tried = 1; unread is not []; tried++)
         {
             var commands = unread.ConvertAll(written => RespCommand.Of("GET", written.Key));
-            var replies = await step.Subject.SendAsync(commands, step.Timeout, step.Stop);
+            var replies = await node.SendAsync(commands, step.Timeout, step.Stop);
             var failed = new List<(Canary Written, ReadFailure Failure)>();
             foreach (var (at, written) in unread.Index())
             {
@@ -82,7 +112,7 @@ internal sealed class LifeClient(StepContext step)
                 if (replies is [] || replies[at].IsError)
                     failed.Add((written, new(Fail($"GET {written.Key}", error), error ?? "")));
                 else
-                    Check(written, replies[at].Bytes);
+                    Check(node, written, replies[at].Bytes);
             }
 
             var failures = failed.ConvertAll(one => one.Failure);
@@ -145,7 +175,7 @@ internal sealed class LifeClient(StepContext step)
             step.Outcome.Add(LifeOutcome.Reads, "RawGet succeeds without a leader");
     }
 
-    private static bool IsRaw(Canary written) => written.Key.StartsWith(Raw, StringComparison.Ordinal);
+    private static bool IsRaw(string key) => key.StartsWith(Raw, StringComparison.Ordinal);
 
     private async Task<string> AnswerAsync(string request, Task call)
     {
@@ -162,10 +192,9 @@ internal sealed class LifeClient(StepContext step)
         return error is null ? StepContext.NoAnswer : ErrorSignature.Of(error);
     }
 
-    private async Task WriteAsync(string name, string prefix, Func<string, byte[], bool, Task<string>> send)
+    private async Task WriteAsync(string name, string key, Func<string, byte[], bool, Task<string>> send)
     {
-        var key = $"{prefix}{step.Life.Depth}";
-        var value = Encoding.ASCII.GetBytes(Convert.ToHexString(LifeKeys.Derive(key))[..ValueLength]);
+        var value = CreateValue(key);
         var answer = await send(key, value, false);
         for (var tried = 1; tried < Tries && answer is not (LifeOutcome.Accepted or StepContext.NoAnswer); tried++)
         {
@@ -174,20 +203,38 @@ internal sealed class LifeClient(StepContext step)
         }
 
         if (answer == LifeOutcome.Accepted)
-            step.State = step.State with { Audit = step.State.Audit.Acknowledge(key, value) };
+            Acknowledge(key);
         else if (answer != StepContext.NoAnswer)
             step.Outcome.Add(LifeOutcome.Writes, $"{name} fails: {answer}");
         else
             step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
     }
 
+    /// <summary>A life that compresses also writes some values that do not, so that its stores hold both.</summary>
+    private byte[] CreateValue(string key)
+    {
+        var random = LifeKeys.Derive(key);
+        var padding = new string('a', step.Life.Compresses && (IsRaw(key) || random[^1] % 2 > 0) ? Padding : 0);
+        return Encoding.ASCII.GetBytes(Convert.ToHexString(random)[..ValueLength] + padding);
+    }
+
+    private void Acknowledge(string key) =>
+        step.State = step.State with { Audit = step.State.Audit.Acknowledge(key, CreateValue(key)) };
+
+    private Task<RawPutResponse> PutAsync(ScriptedNode node, string key, byte[] value, TimeSpan timeout)
+    {
+        var request = new RawPutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFrom(value) };
+        return node.Ports[0].CallAsync("/RawKV/RawPut", request, RawPutResponse.Parser, timeout, step.Stop);
+    }
+
     /// <summary>Sends a RawKV read. Returns null if it fails.</summary>
-    private async Task<T?> CallAsync<T>(string method, string name, IMessage request, MessageParser<T> parser)
+    private async Task<T?> CallAsync<T>(
+        ScriptedNode node, string method, string name, IMessage request, MessageParser<T> parser)
         where T : class, IMessage<T>
     {
         for (var tried = 1; ; tried++)
         {
-            var call = step.Subject.Ports[0].CallAsync($"/RawKV/{method}", request, parser, step.Timeout, step.Stop);
+            var call = node.Ports[0].CallAsync($"/RawKV/{method}", request, parser, step.Timeout, step.Stop);
             var answer = await AnswerAsync(name, call);
             if (call.Exception?.InnerException is not GrpcException error)
                 return await call;
@@ -197,12 +244,12 @@ internal sealed class LifeClient(StepContext step)
         }
     }
 
-    private void Check(Canary written, ReadOnlyMemory<byte> read)
+    private void Check(ScriptedNode node, Canary written, ReadOnlyMemory<byte> read)
     {
         if (read.Span.SequenceEqual(written.Value.Span))
             return;
         step.Outcome.Add(LifeOutcome.Violations, read.IsEmpty ? NameLoss(written) : LifeViolations.WrongValue);
         step.Outcome.Evidence.AddFailure(
-            $"a read of {written.Key} on {step.Subject.Id}", read.IsEmpty ? "no value" : $"{read.Length} other bytes");
+            $"a read of {written.Key} on {node.Id}", read.IsEmpty ? "no value" : $"{read.Length} other bytes");
     }
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Workloads.Lives;
@@ -243,9 +244,11 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
         await StopAsync(stop);
         var ((nodes, groups), isOfTable) = (life.Size, !Life.AllWorlds.Contains(life.World));
         var tuning =
-            isOfTable ? Tuning : Tuning with { SnapshotCount = StepInterpreter.SnapshotCount, CatchUpEntries = 1 };
+            isOfTable ? Tuning : Tuning with { SnapshotCount = Compactions.SnapshotCount, CatchUpEntries = 1 };
         var folder = isOfTable ? Folder : Path.Combine(Folder, life.World);
         tuning = tuning with { Groups = groups, SpreadsOnlyRegisters = false, NeedsLinks = life.HasVoters };
+        if (life.World == Life.VaultCluster)
+            tuning = tuning with { KekService = KeyServiceKind.Transit };
         var cluster = await create(nodes, tuning, folder, stop);
         _clusters.Add(cluster);
         var (scripted, empty) =

@@ -1,3 +1,4 @@
+using System.Net;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -17,10 +18,11 @@ internal sealed class Voters(StepContext step)
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Makes the proxies of the default group apply a hold, from now on.</summary>
+    /// <param name="ports">The ports whose proxies apply it instead.</param>
     /// <exception cref="NotSupportedException">The nodes are in containers.</exception>
-    public void Apply(MessageHold hold) =>
+    public void Apply(MessageHold hold, IEnumerable<IPEndPoint>? ports = null) =>
         (step.Cluster.Network as LinkNetwork ?? throw new NotSupportedException("proxies that hold a message"))
-            .Hold(step.Nodes.Select(node => node.Node.Admin), hold);
+            .Hold(ports ?? step.Nodes.Select(node => node.Node.Admin), hold);
 
     /// <summary>Starts all nodes at once from the state's files, since none can serve before an election.</summary>
     /// <param name="flags">The subject's flags.</param>
@@ -30,49 +32,46 @@ internal sealed class Voters(StepContext step)
         {
             // A proxy finds the frames of a connection only if it has read them from the beginning.
             using var none = new MessageHold(_ => false);
-            Apply(none);
+            Apply(none, step.Life.IsCluster ? step.Nodes.SelectMany(node => node.Node.GroupAdmins) : null);
         }
 
-        var token = await ListTokenFlagsAsync();
+        var usual = await ListUsualFlagsAsync();
         await Task.WhenAll(step.Nodes.Zip(step.State.Images, (node, image) =>
         {
             var own = node == step.Subject ? flags with { Joins = false } : new() { Keks = flags.Keks };
             return node.StartAsync(
                 node == step.Subject ? step.StartedFrom! : image,
-                own with { Arguments = own.Arguments.AddRange(token) },
+                own with { Arguments = own.Arguments.AddRange(usual) },
                 Launch,
                 step.Stop);
         }));
     }
 
-    /// <summary>Kills one node and starts it on its own files, while the others run.</summary>
-    public async Task RestartAsync(ScriptedNode node, bool rotates = false)
+    /// <summary>Kills these nodes if they run, and starts them on their own files.</summary>
+    /// <exception cref="NotSupportedException">The build has no startup rotation.</exception>
+    public async Task RestartAsync(IReadOnlyList<ScriptedNode> nodes, bool rotates = false)
     {
-        // A peer that found the port closed would wait a second before it dials again, and the leader lose its quorum.
-        await step.Cluster.Network.SetIsolatedAsync(node.Id, isIsolated: true, step.Stop);
-        try
+        if (rotates && !step.Cluster.Abilities.RotatesOnStartup)
+            throw new NotSupportedException($"--{Flags.RotateOnStartup}");
+        var flags = new StartChange { RotatesOnStartup = rotates, Arguments = [.. await ListUsualFlagsAsync()] };
+
+        // A halt that the old process has logged must not be taken for one of the new process.
+        if (nodes.Any(node => node.HasFailed))
         {
-            await node.ResetAsync(step.Stop);
-            var flags = new StartChange { RotatesOnStartup = rotates, Arguments = [.. await ListTokenFlagsAsync()] };
-            await node.AmendStartAsync(flags, step.Stop);
-            await node.Node.StartAsync(Launch, step.Stop);
-            node.IsInUse = true;
-            await Repeat.UntilAsync(
-                async stop => !node.IsRunning || await node.FindStatusAsync(0, step.Timeout, stop) is not null,
-                Launch, StepContext.TimerPeriod, TimeProvider.System, step.Stop);
+            await Task.WhenAll(nodes.Select(node => node.Node.KillAsync(step.Stop)));
+            await step.TakeLogsAsync();
         }
-        finally
-        {
-            await step.Cluster.Network.SetIsolatedAsync(node.Id, isIsolated: false, CancellationToken.None);
-        }
+
+        await Task.WhenAll(nodes.Select(node => RestartAsync(node, flags)));
     }
 
-    /// <summary>Waits for an election in each group, and hands the leadership to this node.</summary>
-    public async Task LeadAsync(ScriptedNode wanted)
+    /// <summary>Waits for an election in each group, and hands the leadership to this node, if any.</summary>
+    public async Task LeadAsync(ScriptedNode? wanted)
     {
+        var timeout = step.IsStalled && step.Life.IsTimed ? step.Timeout : ElectionTimeout;
         foreach (var group in Enumerable.Range(0, step.Cluster.Groups))
         {
-            if (!await Repeat.UntilAsync(_ => TryAsync(group), Poll, ElectionTimeout, TimeProvider.System, step.Stop))
+            if (!await Repeat.UntilAsync(_ => TryAsync(group), Poll, timeout, TimeProvider.System, step.Stop))
                 step.Outcome.Add(LifeOutcome.Stuck, "no node leads");
         }
 
@@ -82,10 +81,11 @@ internal sealed class Voters(StepContext step)
             var all = await Task.WhenAll(running.Select(node => node.FindStatusAsync(group, step.Timeout, step.Stop)));
             var leader =
                 running.ElementAtOrDefault(Array.FindIndex(all, one => one?.State == Proto.RaftAdminState.Leader));
-            if (leader == wanted || !step.CanServe || running.Count < step.Nodes.Length)
+            if ((leader is not null && leader == (wanted ?? leader))
+                || !step.CanServe || running.Count < step.Nodes.Length)
                 return true;
             if (leader is not null)
-                await TransferAsync(leader, wanted, group);
+                await TransferAsync(leader, wanted!, group);
             return false;
         }
     }
@@ -131,6 +131,30 @@ internal sealed class Voters(StepContext step)
         if (step.CanServe)
             await new WindowClients(step).CheckAsync();
     }
+
+    private async Task RestartAsync(ScriptedNode node, StartChange flags)
+    {
+        // A peer that found the port closed would wait a second before it dials again, and the leader lose its quorum.
+        await step.Cluster.Network.SetIsolatedAsync(node.Id, isIsolated: true, step.Stop);
+        try
+        {
+            await node.ResetAsync(step.Stop);
+            await node.AmendStartAsync(flags, step.Stop);
+            await node.Node.StartAsync(Launch, step.Stop);
+            node.IsInUse = true;
+            await Repeat.UntilAsync(
+                async stop => !node.IsRunning || await node.FindStatusAsync(0, step.Timeout, stop) is not null,
+                Launch, StepContext.TimerPeriod, TimeProvider.System, step.Stop);
+        }
+        finally
+        {
+            await step.Cluster.Network.SetIsolatedAsync(node.Id, isIsolated: false, CancellationToken.None);
+        }
+    }
+
+    /// <summary>Lists the flags that every voter gets. elastickv compresses without one.</summary>
+    private async Task<string[]> ListUsualFlagsAsync() => !step.Life.IsCluster ? await ListTokenFlagsAsync()
+        : step.Cluster.Flags.Contains(Flags.Compress) ? [$"--{Flags.Compress}"] : [];
 
     private async Task<string[]> ListTokenFlagsAsync()
     {

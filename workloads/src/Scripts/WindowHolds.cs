@@ -62,7 +62,7 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
         var hold = _messages = new(IsAwaited) { HoldsReply = window.Hold == Hold.Reply };
         if (window.Operation is ClusterStep.RestartFollower { Rotates: true })
         {
-            await _voters.RestartAsync(Leader, rotates: true);
+            await _voters.RestartAsync([Leader], rotates: true);
             await step.SettleAsync(awaitsRegistration: true);
             _voters.Apply(hold);
             await _voters.LeadAsync(Leader);
@@ -70,7 +70,7 @@ internal sealed class WindowHolds(StepContext step, ClusterStep.Window window) :
         else
         {
             _voters.Apply(hold);
-            await (send is null ? _voters.RestartAsync(step.Subject) : Task.FromResult(Answer = send()));
+            await (send is null ? _voters.RestartAsync([step.Subject]) : Task.FromResult(Answer = send()));
         }
 
         // The registration that follows a call is held only after the call's answer.

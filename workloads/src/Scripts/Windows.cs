@@ -124,7 +124,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
             ClusterStep.Clients => await PrepareClientsAsync(follower),
             ClusterStep.Rewrite => [new("the rewrite", timeout => RewriteAsync(follower, timeout))],
             ClusterStep.Lead => [new("the transfer", _ => _voters.TransferAsync(leader, follower))],
-            ClusterStep.KillLeader => [Ask("the restart", _ => _voters.RestartAsync(leader))],
+            ClusterStep.KillLeader => [Ask("the restart", _ => _voters.RestartAsync([leader]))],
             ClusterStep.Reelect => [Ask("GetSidecarState", timeout => _statuses.AskAsync(leader.Encryption, timeout))],
             _ => [],
         };
@@ -160,7 +160,7 @@ internal sealed class Windows(StepContext step, ClusterStep.Window window)
     {
         await step.WaitAsync(async () =>
             await new LoggedKeyChanges(step, leader).FindNewAsync() is null ? "the call is not logged" : null);
-        await _voters.RestartAsync(leader);
+        await _voters.RestartAsync([leader]);
         await _voters.LeadAsync(leader);
         await Task.Delay(Period, TimeProvider.System, step.Stop);
     }

@@ -29,7 +29,7 @@ internal sealed class LifeSyntaxTests
     [TestCase("STEP restart => {'LONG':null}")]
     public void A_long_mistake_gets_a_short_message(string row) => Assert.That(
         Refuse(Start + row.Replace("LONG", new string('x', 100_000), StringComparison.Ordinal)),
-        Has.Length.LessThan(600));
+        Has.Length.LessThan(800));
 
     [TestCase("START lone", "admin")]
     [TestCase("KILL:n2", "admin")]

@@ -64,7 +64,12 @@ internal static class LifeSession
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,
             Features = features,
-            Guards = [.. features.Cases, .. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly)],
+            Guards =
+            [
+                .. request.SendsAll ? LawfulLives.ListLong(bugs.Open, empty.Seed) : LawfulLives.ListShort(bugs.Open),
+                .. features.Cases, .. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly),
+            ],
+            Endings = new(asksAll: request.SendsAll),
             GuardTime = request.GuardTime,
             Log = log,
             Approvals = approvals,
