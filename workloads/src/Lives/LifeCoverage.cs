@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <param name="guards">All guard cases of the comparison.</param>
 internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives features)
 {
-    /// <summary>The processor time of a guard case and of a window, in basic steps.</summary>
-    private const double StepsPerCase = 1.5, StepsPerWindow = 4;
+    /// <summary>The processor time of a guard case, a window and a life of a cluster, in basic steps.</summary>
+    private const double StepsPerCase = 1.5, StepsPerWindow = 4, StepsPerCluster = 20;
 
     private static readonly string[] Tiers =
     [
@@ -132,5 +132,6 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         };
     }
 
-    private static double Weigh(GuardCase guard) => guard.Life.HasVoters ? StepsPerWindow : StepsPerCase;
+    private static double Weigh(GuardCase guard) =>
+        guard.Life.IsCluster ? StepsPerCluster : guard.Life.HasVoters ? StepsPerWindow : StepsPerCase;
 }

@@ -18,6 +18,9 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     /// <summary>Tells whether the machine has kept up during a trial; null if nothing does.</summary>
     public WorkQueue? Queue { get; set; }
 
+    /// <summary>The shortest lives of listed bugs, in which only the base can show a fix.</summary>
+    public IReadOnlyList<Life> Listed { get; init; } = [];
+
     public ILifeRunner Candidate => candidate;
 
     public int RunningNodes => (baseline?.RunningNodes ?? 0) + candidate.RunningNodes;
@@ -33,8 +36,11 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
         var (began, running) = (Queue?.Time.GetTimestamp() ?? 0, candidate.RunAsync(life, kind, stop));
         if (baseline is null || life.Parent?.ListPrefixes().Exists(one => BaseLacks.ContainsKey(one.Step.Name)) == true)
             return MarkStarved(new(life, null, await running, kind), began);
-        if (kind == TrialKind.First
-            && stored?.Has($"{life}") == true && await running is var same && stored.Matches($"{life}", $"{same}"))
+        if (kind == TrialKind.First && life.IsTimed && await running is { HasExit: false, IsSilent: false } clean
+            && clean[LifeOutcome.Violations].Count == 0 && !Listed.Any(one => $"{one}" == $"{life}"))
+            return new(life, null, clean);
+        if (kind == TrialKind.First && stored?.Has($"{life}") == true
+            && await running is var same && stored.Matches($"{life}", Summarize(life, same)))
             return new(life, same, same);
         var both = await Task.WhenAll(baseline.RunAsync(life, kind, stop), running);
         if (both[0].IsUnsupported && !both[1].IsUnsupported && life.Parent is not { IsStopped: true, IsDamaged: true })
@@ -44,7 +50,7 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
         // A time-out on a busy machine must not excuse a later candidate that always hangs.
         if (kind != TrialKind.Rested && !both[0].IsStarved
             && !both[0][LifeOutcome.Violations].Contains(LifeViolations.NotServing))
-            stored?.Add($"{life}", $"{both[0]}");
+            stored?.Add($"{life}", Summarize(life, both[0]));
         return trial;
     }
 
@@ -79,6 +85,10 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
         await using (candidate)
             await (baseline?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
+
+    /// <summary>Returns what is compared with the base's stored outcome.</summary>
+    private static string Summarize(Life life, LifeOutcome outcome) =>
+        life.IsTimed ? $"{outcome.HasCrashed} {string.Join("; ", outcome[LifeOutcome.Violations])}" : $"{outcome}";
 
     /// <summary>
     /// Marks what a machine that was behind can explain: a time-out, or in a window another order of the replies.

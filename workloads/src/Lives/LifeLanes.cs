@@ -30,7 +30,9 @@ internal sealed class LifeLanes(WorkQueue queue, Func<int, LifeLane> create, int
     /// <summary>Waits for room to search with a life like this one.</summary>
     /// <param name="rank">The lowest goes first.</param>
     public Task<Loan> BorrowAsync(Life life, int rank, CancellationToken stop) => BorrowAsync(
-        life, Describe(WorkKind.Life, life, Stored?.Has($"{life}") == true ? 1 : builds) with { Rank = rank }, stop);
+        life,
+        Describe(WorkKind.Life, life, life.IsTimed || Stored?.Has($"{life}") == true ? 1 : builds) with { Rank = rank },
+        stop);
 
     /// <summary>Waits for room to repeat a life.</summary>
     /// <param name="rank">The lowest goes first.</param>

@@ -84,7 +84,10 @@ internal static class LifeSession
         LifeLane CreateLane(int lane) => new(
             request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
-            stored);
+            stored)
+        {
+            Listed = [.. LifeBugs.ListShortest(request.Known).Where(life => life.IsTimed)],
+        };
 
         // These need a KEK file. A declared one stays, so that the result says why it never succeeded.
         bool IsOutOfReach(Feature feature) => request.Settings.KekService is not null
