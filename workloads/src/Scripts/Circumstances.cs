@@ -138,6 +138,11 @@ internal sealed class Circumstances(StepContext step, KeyCalls calls)
         if (Service.Affected == 0)
             return;
 
+        // A leader may ask the service before it proposes, so a failure must outlast the whole call.
+        var awaitsCall = outage is { Inner: KeyCall, State: not KeyServiceState.Slow };
+        if (awaitsCall)
+            await begun;
+
         // Vault's client retries a lost connection for up to 4.5 s.
         var affected = outage.Inner is ClusterStep.RestartFollower { Rotates: false } ? [step.Subject] : step.Nodes;
         await UntilAsync(
@@ -147,7 +152,7 @@ internal sealed class Circumstances(StepContext step, KeyCalls calls)
                     await Task.WhenAll(affected.Select(node => node.FindStatusAsync(0, Period, step.Stop)));
                 return begun.IsCompleted && affected.All(node => node.HasFailed);
             },
-            (outage.State == KeyServiceState.Down ? 3.5 : 1) * Period);
+            (outage.State == KeyServiceState.Down && !awaitsCall ? 3.5 : 1) * Period);
     }
 
     /// <summary>An accepted cutover binds the writes that follow, on the follower too.</summary>

@@ -58,14 +58,21 @@ internal sealed class Rounds(StepContext step)
         }
 
         foreach (var node in terminate.IsRolling ? InTurn : [])
+            await RestartAsync(node);
+
+        // The flag stays on for later restarts, so a leader that has it is stopped too.
+        if (terminate is { IsRolling: true, Rotates: true } && step.CanServe && !step.IsStalled)
+            await RestartAsync(step.Leader);
+
+        // A node rotates when it first leads, which must not happen by chance in a later step.
+        await (terminate.Rotates ? LeadEachAsync(rotates: true) : ServeAsync(step.Nodes[0]));
+
+        async Task RestartAsync(ScriptedNode node)
         {
             await StopAsync(node);
             await _voters.RestartAsync([node], terminate.Rotates);
             await step.SettleAsync(awaitsRegistration: true);
         }
-
-        // A node rotates when it first leads, which must not happen by chance in a later step.
-        await (terminate.Rotates ? LeadEachAsync(rotates: true) : ServeAsync(step.Nodes[0]));
     }
 
     /// <summary>Makes a node the leader, and waits until it takes writes and every node has registered.</summary>
