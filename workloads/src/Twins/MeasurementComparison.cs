@@ -61,7 +61,7 @@ internal sealed class MeasurementComparison(
         string[] rows = [$"{AdminRow.Start} 1 1", $"{AdminRow.Rollout} {string.Join(' ', Rollout)}", FormatRow(now)];
         var (cause, wrong) = now.Kind == MeasurementKind.RowSizes
             ? ("a row's size now depends on its secret", "a reader of the disk can confirm guesses without any key")
-            : ("a rotation's calls to the key service now grow faster with the old keys", "each call delays it");
+            : ("a rotation's calls to the key service now grow faster with the old keys", "writes wait for them");
         var line = ApprovalLine.Create(Direction.Changed, now.Name, [cause], NameExample(now), $"{old.Excess}");
         return new(
             $"{RequestTable.Admin}: {cause}", [.. rows], FormatRow(now), old.DescribeFigures(), now.DescribeFigures())
