@@ -47,8 +47,10 @@ internal sealed class CampaignReportTests
         ]));
 
     [Test]
-    public void The_summary_of_a_valid_campaign_is_one_line() =>
-        Assert.That(CampaignSummary.Of(new CampaignResult(new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])), Is.EqualTo("VALID: 1 run (1 valid).\n"));
+    public void The_summary_of_a_valid_campaign_adds_only_that_no_collection_was_seen() => Assert.That(
+        CampaignSummary.Of(new CampaignResult(
+            new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])),
+        Does.Match(@"^VALID: 1 run \(1 valid\)\.\n\nNot seen in any run\n  A collection of old versions.*\n\z"));
 
     [Test]
     public void The_conclusion_has_at_most_30_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
