@@ -113,7 +113,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         if (verdict == Verdict.Invalid)
             return verdict;
         if (series.Runs[0].KnownIssues.Trials is BugTrials trials)
-            await trials.RepeatDisturbedAsync(against, queue, signals.Stop);
+            await trials.RepeatDisturbedAsync(against.Repeat, queue, signals.Stop);
         var sight = await new BaseSurvey(against, faults, queue, _output)
             .AskAsync([(series.Runs[0], first.Verdict)], series.Waivers, signals.Stop);
         if (sight.FindBlinded([(first.Verdict, first.Folder.Root)], series.Waivers) is not { } blinded)

@@ -75,7 +75,7 @@ internal sealed class ReturnedBugsStage(CampaignOrder order, BaseBuild old) : IC
             return;
         var (subject, queue) = (order.Subjects[0], context.Queue);
         var theirs = new BugTrials(old.Repeat(subject.CreateTrialRequest(order.Store)), context.Output);
-        await ours.RepeatDisturbedAsync(old, queue, context.Stop);
+        await ours.RepeatDisturbedAsync(old.Repeat, queue, context.Stop);
         var shown = await ours.ReadAsync(CancellationToken.None);
 
         // Every shard has confirmed the bugs that are avoided. Those that have excused a finding come first.

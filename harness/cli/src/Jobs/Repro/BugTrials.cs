@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
@@ -167,9 +166,11 @@ internal sealed class BugTrials : IBugTrials
     }
 
     /// <summary>Gives an earlier build the chance to show the other failures that reproductions have met.</summary>
-    public Task RepeatDisturbedAsync(BaseBuild old, WorkQueue queue, CancellationToken stop)
+    /// <param name="onOld">Turns a request for this build into one for the earlier build.</param>
+    public Task RepeatDisturbedAsync(
+        Func<RolloutRequest, RolloutRequest> onOld, WorkQueue queue, CancellationToken stop)
     {
-        var theirs = new BugTrials(old.Repeat(_build), _output);
+        var theirs = new BugTrials(onOld(_build), _output);
         return ForEachAsync(
             ActiveTrial.Current.Journal.Open.All.IsEmpty ? [] : _disturbed.Values,
             async (issue, end) => await theirs.TryAsync(issue, isQuick: true, queue, end),
