@@ -21,7 +21,8 @@ internal sealed class LifeEndings(bool asksAll)
     public static Life Complete(Life life)
     {
         var last = (life.Step.Verb == "write" ? life.Parent! : life).Step;
-        var hasRestarted = life.IsWritten && last.Name is "restart" or "start" or "repair" or "undo";
+        var hasRestarted = life.IsWritten
+            && last.Name is "restart" or "start" or "repair" or "undo" or "rolling-restart" or "graceful-restart";
 
         // The write avoids U-05.
         var once = hasRestarted ? life : (life.IsWritten ? life : life.Then("write")).Then(LawfulSteps.RecoverName);
