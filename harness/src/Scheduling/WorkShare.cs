@@ -8,13 +8,15 @@ namespace Elastickv.Jepsen.Harness.Scheduling;
 internal sealed record WorkShare(double Done, string Text)
 {
     /// <summary>The announced pace counts as much as this time of measured work.</summary>
-    private static readonly TimeSpan Prior = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Prior = TimeSpan.FromSeconds(10);
 
     public static WorkShare Of(int done, int total, string unit) => new(
         total == 0 ? 0 : done / (double)total,
         string.Create(CultureInfo.InvariantCulture, $"{done} of {total} {unit}"));
 
     /// <summary>Estimates the time left from the measured pace, which soon outweighs the announced one.</summary>
-    public TimeSpan EstimateLeft(TimeSpan announced, TimeSpan elapsed) =>
-        announced == TimeSpan.Zero ? announced : (1 - Done) * (elapsed + Prior) / (Done + (Prior / announced));
+    /// <param name="before">The share that was done before this time began.</param>
+    public TimeSpan EstimateLeft(TimeSpan announced, TimeSpan elapsed, double before = 0) => announced == TimeSpan.Zero
+        ? announced
+        : (1 - Done) * (elapsed + Prior) / (Math.Max(0, Done - before) + (Prior / announced));
 }

@@ -4,18 +4,29 @@ using Elastickv.Jepsen.Harness.Scheduling;
 namespace Elastickv.Jepsen.Cli.Terminal;
 
 /// <summary>The one line that says how far a command's work has got, and how long the rest will take.</summary>
-internal static class QueueProgress
+/// <param name="expected">The time that was announced for all of the work.</param>
+internal sealed class QueueProgress(TimeSpan expected)
 {
     private const int Seconds = 30;
 
-    /// <summary>Prints the line from time to time, until the result is disposed.</summary>
-    /// <param name="expected">The time that was announced for all of the work.</param>
-    public static ITimer Start(WorkProgress progress, TimeSpan expected, WorkQueue queue) => Heartbeat.Start(
-        elapsed => Format(progress.Measure(), expected, elapsed, queue.TimeLeft), Console.Error, Seconds);
+    /// <summary>Only the latest pace counts, since the quick parts of the work end first.</summary>
+    private static readonly TimeSpan Window = TimeSpan.FromMinutes(2);
 
-    public static string Format(WorkShare share, TimeSpan expected, TimeSpan elapsed, TimeSpan untilDeadline)
+    private readonly List<(TimeSpan At, double Done)> _earlier = [default];
+
+    /// <summary>Prints the line from time to time, until the result is disposed.</summary>
+    public static ITimer Start(WorkProgress progress, TimeSpan expected, WorkQueue queue)
     {
-        var left = share.EstimateLeft(expected, elapsed);
+        var line = new QueueProgress(expected);
+        return Heartbeat.Start(
+            elapsed => line.Format(progress.Measure(), elapsed, queue.TimeLeft), Console.Error, Seconds);
+    }
+
+    public string Format(WorkShare share, TimeSpan elapsed, TimeSpan untilDeadline)
+    {
+        var since = _earlier.FindLast(one => elapsed - one.At >= Window);
+        _earlier.Add((elapsed, share.Done));
+        var left = share.EstimateLeft(expected, elapsed - since.At, since.Done);
         var time = left < untilDeadline ? $"about {Format(left)} left" : $"{Format(untilDeadline)} to the deadline";
         return share.Text is "" ? time : $"{time}: {share.Text}";
     }

@@ -18,8 +18,8 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
     /// <summary>The part of a campaign's time that is left if the base's answers are stored.</summary>
     private const double StoredShare = 0.6;
 
-    /// <summary>The part of its time that a stage adds if it runs beside another. The rest fills idle time.</summary>
-    private const double BesideShare = 0.5;
+    /// <summary>The part of its time that a stage adds if it runs beside a longer one.</summary>
+    private const double BesideShare = 0.3;
 
     private const int MaxSamples = 5;
 
@@ -53,7 +53,10 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
         var planned = stages.Select((stage, at) => new StageTime(
             stage.Name,
             (stage is RunsStage ? CampaignEstimate.EstimateRuns(order, finished) : stage.Duration)
-                * (stages.Take(at).Any(stage.MayStartBeside) ? BesideShare : 1))).ToList();
+                * (stages.Index().Any(other => other.Item.Duration > stage.Duration
+                    && (other.Index < at ? stage.MayStartBeside(other.Item) : other.Item.MayStartBeside(stage)))
+                    ? BesideShare
+                    : 1))).ToList();
         var usual = Sum(planned).TotalSeconds;
         var kept = File is null || finished.Count > 0 ? [] : CacheFile.Read<Sample>(File);
         var samples = kept.Exists(one => one.IsStored == IsStored) ? kept.Where(one => one.IsStored == IsStored) : kept;
