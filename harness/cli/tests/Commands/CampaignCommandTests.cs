@@ -72,7 +72,8 @@ internal sealed class CampaignCommandTests : IDisposable
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.EqualTo(255), run.Error);
-            Assert.That(run.Output, Does.EndWith("\nUNKNOWN: 1 run (1 unknown); 2 items not tested (2 allowed).\n"));
+            Assert.That(run.Output, Does.EndWith(" 1 run (1 unknown); 2 items not tested (2 allowed).\n"));
+            Assert.That(run.Output, Does.Contain("\nUNKNOWN: a node exited in the probe of the build: exit code 1;"));
             Assert.That(
                 File.ReadAllText(Path.Combine(folder, "summary.txt")),
                 Does.Contain("replay: elastickv-jepsen scenario rollout-quiet --seed 1 --node-binary /bin/false"));

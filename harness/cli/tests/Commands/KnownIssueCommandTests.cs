@@ -109,7 +109,7 @@ internal sealed class KnownIssueCommandTests : IDisposable
         await CommandLineRun.OfAsync("judge", run.Root);
         var campaign = CampaignFolder.Open(store, new Dictionary<string, string>(), DateTimeOffset.UnixEpoch);
         using (var journal = new Journal<CampaignEntry>(campaign.RunList))
-            journal.Append(new CampaignEntry("run", 1, $"/runner/store/{run.Label}", Error: null));
+            journal.Append(new CampaignEntry("random mixed process seed 1", 1, $"/runner/store/{run.Label}", null));
         var mine = Write("""[{"id": "M-1", "link": "", "signature": "b"} /* mine */]""");
 
         var explained = await CommandLineRun.OfAsync("explain", latest);

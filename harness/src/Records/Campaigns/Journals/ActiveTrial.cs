@@ -104,8 +104,9 @@ internal sealed class ActiveTrial : IDisposable
             return;
         if (!error.IsCrash)
             _exits[error.Signature] = true;
+        var text = error.ShortText is "" ? $"exit code {exit.ExitCode}" : error.ShortText;
         Journal.Add(new JournalRecord.Sighting(
-            error.IsCrash ? SightingKind.Crash : SightingKind.Exit, error.Signature, error.ShortText, _name)
+            error.IsCrash ? SightingKind.Crash : SightingKind.Exit, error.Signature, text, _name)
         {
             Trial = _number,
             IsBase = isBase,
