@@ -21,6 +21,9 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     /// <summary>The shortest lives of listed bugs, in which only the base can show a fix.</summary>
     public IReadOnlyList<Life> Listed { get; init; } = [];
 
+    /// <summary>Whether a clean window is compared only with a stored outcome. Windows cost the most.</summary>
+    public bool SparesWindows { get; init; }
+
     public ILifeRunner Candidate => candidate;
 
     public int RunningNodes => (baseline?.RunningNodes ?? 0) + candidate.RunningNodes;
@@ -36,8 +39,9 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
         var (began, running) = (Queue?.Time.GetTimestamp() ?? 0, candidate.RunAsync(life, kind, stop));
         if (baseline is null || life.Parent?.ListPrefixes().Exists(one => BaseLacks.ContainsKey(one.Step.Name)) == true)
             return MarkStarved(new(life, null, await running, kind), began);
-        if (kind == TrialKind.First && life.IsTimed && await running is { HasExit: false, IsSilent: false } clean
-            && clean[LifeOutcome.Violations].Count == 0 && !Listed.Any(one => $"{one}" == $"{life}"))
+        if (kind == TrialKind.First && MaySpareBase(life)
+            && await running is { HasExit: false, IsSilent: false, IsUnsupported: false } clean
+            && clean[LifeOutcome.Violations].Count == 0)
             return new(life, null, clean);
         if (kind == TrialKind.First && stored?.Has($"{life}") == true
             && await running is var same && stored.Matches($"{life}", Summarize(life, same)))
@@ -85,6 +89,10 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
         await using (candidate)
             await (baseline?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
+
+    private bool MaySpareBase(Life life) =>
+        (life.IsTimed || (SparesWindows && life.HasVoters && stored?.Has($"{life}") != true))
+        && !Listed.Any(one => $"{one}" == $"{life}");
 
     /// <summary>Returns what is compared with the base's stored outcome.</summary>
     private static string Summarize(Life life, LifeOutcome outcome) =>

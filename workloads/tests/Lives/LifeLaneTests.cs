@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Twins;
 using static Elastickv.Jepsen.Workloads.Tests.Lives.FakeBuilds;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Lives;
@@ -18,6 +19,25 @@ internal sealed class LifeLaneTests
         await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(When(_ => true, field, fact)));
 
         return (await lane.RunAsync(Life.Parse(life), TrialKind.First, default)).Base is not null;
+    }
+
+    [TestCase(null, "accepted", ExpectedResult = false)]
+    [TestCase(null, "no answer", ExpectedResult = true)]
+    [TestCase("refused", "accepted", ExpectedResult = true)]
+    public async Task<bool> A_window_meets_the_base_if_it_is_unclean_or_unlike_the_stored_one(string? old, string now)
+    {
+        var file = Path.GetTempFileName();
+        var (life, earlier) = (GuardTable.Cases.First(one => one.Life.HasVoters).Life, new StoredAnswers());
+        if (old is not null)
+            await new LifeLane(Answer(old), Answer(old), earlier).RunAsync(life, TrialKind.First, default);
+        earlier.TryWrite(file);
+        var stored = StoredAnswers.Read(file);
+        File.Delete(file);
+        await using var lane = new LifeLane(Answer("refused"), Answer(now), stored) { SparesWindows = true };
+
+        return (await lane.RunAsync(life, TrialKind.First, default)).Base is not null;
+
+        static FakeRunner Answer(string text) => new(When(_ => true, LifeOutcome.Answer, text));
     }
 
     [Test]

@@ -86,7 +86,10 @@ internal static class LifeSession
             CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
             stored)
         {
-            Listed = [.. LifeBugs.ListShortest(request.Known).Where(life => life.IsTimed)],
+            Listed = [.. LifeBugs.ListShortest(request.Known).Where(life => life.IsTimed || life.HasVoters)],
+
+            // A build that is compared with itself fills the store.
+            SparesWindows = request.EndsAtMinimum && request.Base?.Node != request.Node.Node,
         };
 
         // These need a KEK file. A declared one stays, so that the result says why it never succeeded.
