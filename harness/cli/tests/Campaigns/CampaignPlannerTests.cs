@@ -169,8 +169,8 @@ internal sealed class CampaignPlannerTests
         Assert.That(runs.Sum(run => CampaignTimes.Usual(run.Plan).TotalSeconds), Is.LessThan(budget.TotalSeconds * 0.8));
     }
 
-    [TestCase("internal/encryption/applier.go Apply", ExpectedResult = "rogue-client dense-redis random")]
-    [TestCase("adapter/redis.go Serve", ExpectedResult = "dense-redis random")]
+    [TestCase("internal/encryption/applier.go Apply", ExpectedResult = "rogue-client dense-aws random")]
+    [TestCase("adapter/redis.go Serve", ExpectedResult = "dense-aws random")]
     public string A_pull_request_needs_the_scenarios_of_fixed_bugs_of_encryption(string source)
     {
         var bug = new KnownIssue("KV-1", "link") { Scenario = "rogue-client", FixedIn = "abc", Source = [source] };

@@ -62,8 +62,8 @@ internal static class CampaignCatalogue
     /// <summary>The swarm plans of the gate: one with three nodes and one with five.</summary>
     private static readonly ImmutableArray<ulong> GateSwarmSeeds = [3, 4];
 
-    /// <summary>A pull request's minimum of dense runs.</summary>
-    private const string DenseScenario = "dense-redis";
+    /// <summary>A pull request's dense run. It has the protocols that the default rollout lacks.</summary>
+    private const string DenseScenario = "dense-aws";
 
     /// <summary>The further scenarios of a pull request. Those of encryption come first, and none needs root.</summary>
     private static readonly string[] SpareScenarios =
@@ -75,7 +75,7 @@ internal static class CampaignCatalogue
         "edited-files",
         "compaction-then-restart",
         "follower-misses-rotation",
-        "dense-aws",
+        "dense-redis",
         "stale-leader",
         "duplicate-forward",
         "redis-structures",
