@@ -151,7 +151,7 @@ internal sealed class CampaignRunner(
             .Where(run =>
                 attempts[run.Id].Count() < (Retries() ? MaxAttempts : 1))
             .Where(run => attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
-            .Where(run => _times.Expect(run.Plan) <= (NeedsQuiet(run) ? left + Grace : left))
+            .Where(run => _times.Expect(run.Plan) <= (NeedsQuiet(run) ? left + Grace : left) || MayBeCut(run))
             .ToList();
         if (campaign.FillsBudget)
         {
@@ -179,6 +179,10 @@ internal sealed class CampaignRunner(
 
         // Repeats wait for all first attempts, which may reach what was missed.
         return running.TrueForAll(other => attempts[other.Id].Any() && !NeedsQuiet(other) && !NeedsQuiet(next)) ? next : null;
+
+        // A user's own scenario is worth starting even if the night's end cuts it short, since it is then checked.
+        bool MayBeCut(CampaignRun run) =>
+            campaign.FillsBudget && run.IsFromFile && left > TimeSpan.Zero && !attempts[run.Id].Any();
 
         // Load from other clusters may be what left it undecided.
         bool NeedsQuiet(CampaignRun run) => attempts[run.Id].Any(attempt => attempt.Verdict == Verdict.Unknown);

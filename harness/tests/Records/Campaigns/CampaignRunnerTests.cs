@@ -250,6 +250,17 @@ internal sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
         Assert.That((resumed.Campaign.Runs.Length, resumed.Verdict), Is.EqualTo((2, Verdict.Valid)));
     }
 
+    [TestCase(true, ExpectedResult = "long")]
+    [TestCase(false, ExpectedResult = "")]
+    public async Task<string> A_night_starts_a_run_that_may_not_fit_only_if_it_is_the_users(bool isFromFile)
+    {
+        var night = Night() with { Runs = [CampaignSample.Run("long", 60) with { IsFromFile = isFromFile }] };
+
+        await RunAsync(night, TimeSpan.FromSeconds(30), CancellationToken.None);
+
+        return string.Join(' ', _begun);
+    }
+
     [Test]
     public async Task A_nightly_does_not_need_the_run_that_its_end_cuts_short()
     {
