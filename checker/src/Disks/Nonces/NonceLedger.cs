@@ -120,7 +120,7 @@ internal sealed class NonceLedger
     {
         var (nonce, key) = (envelope.Nonce, envelope.Key.Fingerprint);
         var at = (uint)HashCode.Combine(nonce, (int)key) % _first.Length;
-        for (; _first[at] is (> 0 and var file, var index); at = (at + 1) % _first.Length)
+        for (; _first[at] is (var file and > 0, var index); at = (at + 1) % _first.Length)
         {
             ref readonly var known = ref _files[file - 1].Envelopes[index];
             if (known.Nonce == nonce && known.Key.Fingerprint == key)
