@@ -107,7 +107,8 @@ internal sealed class KnownIssueCommandTests : IDisposable
         var (store, latest) = (Path.Combine(_folder, "store"), Path.Combine(_folder, "store/latest"));
         var run = new RunStore(store).Runs.Single();
         await CommandLineRun.OfAsync("judge", run.Root);
-        var campaign = CampaignFolder.Open(store, new Dictionary<string, string>(), DateTimeOffset.UnixEpoch);
+        var order = new Dictionary<string, string> { ["campaign"] = "nightly", ["shard"] = "1/1" };
+        var campaign = CampaignFolder.Open(store, order, DateTimeOffset.UnixEpoch);
         using (var journal = new Journal<CampaignEntry>(campaign.RunList))
             journal.Append(new CampaignEntry("random mixed process seed 1", 1, $"/runner/store/{run.Label}", null));
         var mine = Write("""[{"id": "M-1", "link": "", "signature": "b"} /* mine */]""");
