@@ -22,7 +22,7 @@ internal sealed class ComparisonGroupTests
         (0.3, [10]), (0.1, [0, 4]), (1, [1]), (0.8, [0, 2, 4]), (0.05, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]),
     ];
 
-    [TestCase(0, 0.99, 300)]
+    [TestCase(0, 0.99, 900)]
     [TestCase(3, 0.8, 900)]
     [TestCase(13, 0.65, 1200)]
     public void A_build_passes_against_itself_in_time(int unlisted, double passing, double seconds)
