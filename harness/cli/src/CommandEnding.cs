@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli;
 
@@ -36,8 +37,8 @@ internal static class CommandEnding
             return code;
         }
 
-        var heading = VerdictName.Of(open.Verdict).ToUpperInvariant();
-        Print(open, configuration.Output, [.. open.Items.First().Next!.Lines, $"{heading}: {open.Clause}."]);
+        var last = VerdictLine.Format(VerdictName.Of(open.Verdict).ToUpperInvariant(), [open.Clause]);
+        Print(open, configuration.Output, [.. open.Items.First().Next!.Lines, last]);
         return ExitCode.Of(open.Verdict);
     }
 

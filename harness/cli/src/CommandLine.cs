@@ -14,6 +14,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
 
@@ -85,7 +86,7 @@ internal static class CommandLine
         }
         catch (DeadlineException exception)
         {
-            error.WriteLine(ErrorLine.Of($"UNKNOWN: {exception.Message}."));
+            VerdictLine.List("UNKNOWN", exception.Message).ForEach(error.WriteLine);
             return ExitCode.Unknown;
         }
         catch (EngineException exception) when (exception.Status is not null)

@@ -93,7 +93,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
     {
         string?[] left =
         [
-            Tier < Tiers.Length ? $"tier {Tier} ({Tiers[Tier]}) is left unfinished, {why}" : null,
+            Tier < Tiers.Length ? $"the search of {Tiers[Tier]} is left unfinished, {why}" : null,
             _unsupported.Count > 0 ? $"the build lacks {string.Join(", ", _unsupported)}" : null,
             _off.Count > 0 ? $"{string.Join(", ", _off)}, whose format is not known" : null,
             _cases < guards.Count && !NeedsAllCases
@@ -115,7 +115,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         var gap = Tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
             ? $"the shortest lives were not all run, only {Steps} steps"
             : _cases < guards.Count && NeedsAllCases
-                ? $"only {_cases} of the {guards.Count} guard cases that follow tier 0 were run"
+                ? $"only {_cases} of the {guards.Count} guard cases were run"
             : null;
         string?[] doubts =
         [

@@ -232,7 +232,7 @@ internal sealed class ReproCommand
         }
         catch (OperationCanceledException) when (queue.End.IsCancellationRequested && !stop.IsCancellationRequested)
         {
-            session.End($"UNKNOWN: the time ran out while {issues[0].Id} was being provoked. Give a larger --budget");
+            session.End("UNKNOWN", $"the time ran out while {issues[0].Id} was tried. Give a larger --budget");
             return Verdict.Unknown;
         }
     }

@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -96,7 +97,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         if (runs.Find(run => run.Verdict == Verdict.Invalid) is { } invalid)
             Print([$"First invalid run: {invalid.Folder}"]);
         Print([$"Tested: {Provenance.Name(series.Runs[0].Subject)}"]);
-        Print(SeriesText.Summarize(runs, series.Sought, SeriesText.Heading(verdict)));
+        Print(SeriesText.Summarize(runs, series.Sought, verdict));
         return verdict;
     }
 
@@ -119,7 +120,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         if (sight.FindBlinded([(first.Verdict, first.Folder.Root)], series.Waivers) is not { } blinded)
             return verdict;
         await JobSummary.AppendAsync($"\n## Against the base: unknown\n\n{blinded.Text}\n", _output);
-        Print(["", .. blinded.ListDetails(), .. blinded.Next!.Lines, $"UNKNOWN: {blinded.Text}"]);
+        Print(["", .. blinded.ListDetails(), .. blinded.Next!.Lines, .. VerdictLine.List("UNKNOWN", blinded.Text, "")]);
         return Verdict.Unknown;
     }
 
@@ -140,11 +141,11 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         series.RecordRate(runs.Candidate);
 
         var verdict = policy.Decide(first.Verdict, comparison.Result).Verdict;
-        var heading = $"{SeriesText.Heading(verdict)} {comparison.Reason}";
         await JobSummary.AppendAsync($"\n## Against the base: {VerdictName.Of(verdict)}\n", _output);
         Print(["", $"Against {against.Node.Node}:", .. SeriesText.List(comparison)]);
-        Print(
-            series.Runs.Count == 1 ? [heading] : SeriesText.Summarize(runs.Candidate, series.Sought, $"{heading};"));
+        Print(series.Runs.Count == 1
+            ? SeriesText.Conclude(verdict, comparison.Reason)
+            : SeriesText.Summarize(runs.Candidate, series.Sought, verdict, $"{comparison.Reason}; "));
         return verdict;
     }
 

@@ -73,6 +73,9 @@ internal sealed record CampaignResult(Campaign Campaign, ImmutableArray<Campaign
     public ImmutableArray<CampaignRun> Left =>
         [.. Campaign.Runs.ExceptBy(Final.Select(outcome => outcome.Run.Id), run => run.Id, StringComparer.Ordinal)];
 
+    /// <summary>The number of runs that only fill idle time, and for which there was none.</summary>
+    internal int LeftForTime => Campaign.Skipped.Count(run => run.Reason.Reason == UntestedReason.LeftOut);
+
     /// <summary>Whether every run ended in a suite error without a verdict.</summary>
     public bool IsFailure =>
         !Final.IsEmpty && Final.All(outcome => outcome is { Judgement: null, Entry.GivenUp: false });

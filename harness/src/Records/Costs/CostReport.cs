@@ -71,11 +71,12 @@ internal sealed record CostReport(string Baseline, string Candidate, DateTimeOff
         BudgetStatus.Kept => "cost within budget",
         _ when Suspect => Describe(),
         _ when Failure is not null => "cost not measured",
-        _ when List(BudgetStatus.Kept) is [_, ..] kept =>
-            $"cost within {kept.Count} of {Ratios.Count(ratio => ratio.Status is not null)} budgets "
-            + $"(too noisy: {Name(List(BudgetStatus.Unresolved))})",
-        _ => "cost unknown",
+        _ => $"cost too noisy in {CountNoisy()}",
     };
+
+    /// <summary>Returns a clause such as "6 of 7 measures".</summary>
+    internal string CountNoisy() =>
+        $"{List(BudgetStatus.Unresolved).Count} of {Ratios.Count(ratio => ratio.Status is not null)} measures";
 
     /// <summary>The result in one line, with the measures that decide it.</summary>
     public string Describe()

@@ -56,7 +56,7 @@ internal static class RunDigest
             $"Replay:     {ReplayCommand.Rollout(folder.Plan, run.Subject)}",
             .. Label("Tested:", DescribeBuild(run), 1),
             .. Label("Warning:", run.Tested.Warning is { } warning ? [warning] : [], 4),
-            $"{overview.Conclusion} (seed {run.Plan.Seed}){run.Tested.Mark}",
+            overview.Conclude($" (seed {run.Plan.Seed}){run.Tested.Mark}"),
         ];
         var room = MaxLines - ending.Count;
         if (outcome != Verdict.Unknown)

@@ -61,9 +61,13 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
         verdict.Verdict == Verdict.Unknown && (cause.Mechanism == Cause.NodeHalted || !cause.Stacks.IsEmpty));
 
     /// <summary>A one-line conclusion that starts with the final verdict.</summary>
-    public string Conclusion => $"{VerdictName.Of(outcome.Verdict).ToUpperInvariant()}: {Explain()}";
+    public string Conclusion => Conclude("");
 
     private bool HasUnfixed => outcome.NewCauses.Any(cause => !cause.Unfixed.IsEmpty);
+
+    /// <inheritdoc cref="Conclusion"/>
+    public string Conclude(string ending) =>
+        VerdictLine.Format(VerdictName.Of(outcome.Verdict).ToUpperInvariant(), [Explain()], ending);
 
     private string DescribeNewCauses()
     {

@@ -7,30 +7,32 @@ namespace Elastickv.Jepsen.Harness.Records.Twins;
 /// <summary>Sums up a comparison in one line.</summary>
 internal static class TwinHeadline
 {
-    public static string Describe(TwinReport report)
+    private const string NoResult = "the comparison of answers has no result";
+
+    /// <summary>Says what was found, with every reason for a missing result.</summary>
+    public static string Describe(TwinReport report) => Describe(report, string.Join("; ", report.ListDoubts()));
+
+    /// <summary>Says what was found, with only the first reason for a missing result.</summary>
+    public static string Summarize(TwinReport report) => Describe(report, report.ListDoubts().FirstOrDefault(""));
+
+    /// <summary>Formats the command's final line.</summary>
+    public static string Format(TwinReport report) => VerdictLine.Format(
+        report.HasOpenChanges ? "CHANGED" : report.Verdict.ToString().ToUpperInvariant(), [Summarize(report)]);
+
+    /// <summary>Returns a clause such as "2 changes need a review".</summary>
+    public static string CountReviews(int count) =>
+        $"{TextLayout.Count(count, "change")} {(count == 1 ? "needs" : "need")} a review";
+
+    private static string Describe(TwinReport report, string reasons)
     {
-        var found = DescribeDifferences(report);
-        var doubts = $"the comparison of answers has no result: {string.Join("; ", report.ListDoubts())}";
+        var (found, doubts) = (DescribeDifferences(report, reasons), $"{NoResult}: {reasons}");
         return PrintableText.Of(
             report.Verdict != Verdict.Unknown ? found
             : report.Differences.All(one => one.IsUnconfirmed) ? doubts
             : $"{found}; {doubts}");
     }
 
-    /// <summary>
-    /// Formats the command's final line. It starts with CHANGED if unapproved changes passed only because nothing
-    /// showed them to be wrong.
-    /// </summary>
-    public static string Format(TwinReport report) =>
-        report.Verdict == Verdict.Valid && report.Differences.Any(report.IsOpen)
-            ? $"CHANGED: {Describe(report)}. With --same-answers, each change fails until it is approved."
-            : $"{report.Verdict.ToString().ToUpperInvariant()}: {Describe(report)}.";
-
-    /// <summary>Returns a clause such as "2 changes need a review".</summary>
-    public static string CountReviews(int count) =>
-        $"{TextLayout.Count(count, "change")} {(count == 1 ? "needs" : "need")} a review";
-
-    private static string DescribeDifferences(TwinReport report)
+    private static string DescribeDifferences(TwinReport report, string reasons)
     {
         var subject = report.Baseline == TwinReport.Clear ? "encryption"
             : report.Candidate == "new" ? "the new build"
@@ -48,7 +50,7 @@ internal static class TwinHeadline
             null => $"{subject} changes none of {report.Equal} answers",
             _ when bugs == 0 && reviews > 0 => report.Doubts.IsEmpty
                 ? $"{CountReviews(reviews)}, and nothing else has failed"
-                : $"{CountReviews(reviews)}, and more may be wrong: {string.Join("; ", report.Doubts)}",
+                : $"{CountReviews(reviews)}, and more may be wrong: {reasons}",
             { Returns: { } id } first => $"{id} is back: {first.Title}{more}",
             { IsOfLife: true } first when bugs > 0 => $"{first.Title}{more}",
             { SharedExit: not null } first => $"both sides have a bug: {first.Title}{more}",

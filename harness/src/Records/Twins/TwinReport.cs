@@ -103,6 +103,10 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     public Verdict Verdict =>
         Differences.Select(Decide).Append(ListDoubts() is [] ? Verdict.Valid : Verdict.Unknown).Max();
 
+    /// <summary>Whether unapproved changes have passed only because nothing shows them to be wrong.</summary>
+    [JsonIgnore]
+    public bool HasOpenChanges => Verdict == Verdict.Valid && Differences.Any(IsOpen);
+
     public int Equal => Protocols.Sum(protocol => protocol.Equal);
 
     /// <summary>The folder to which a merge has copied the files for <c>repro</c>.</summary>
@@ -201,8 +205,10 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     /// <summary>Formats the comparison's scope and differences, abbreviated unless <c>isWhole</c> is set.</summary>
     public IEnumerable<string> ListDetails(bool isWhole = false) => ListScope()
+        .Concat(isWhole ? [] : ListDoubts().Select(doubt => $"No result: {doubt}"))
         .Concat(isWhole ? FormatAll() : FormatExamples())
         .Concat(FormatApproveCommand() is { } command ? ["", $"If intended: {command}"] : [])
+        .Concat(HasOpenChanges ? ["", "With --same-answers, each change fails until it is approved."] : [])
         .Select(line => PrintableText.Of(line));
 
     public IEnumerable<string> ListScope() => Protocols.Select(protocol => protocol.Describe())

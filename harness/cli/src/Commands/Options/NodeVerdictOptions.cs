@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tools.Bench;
 using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
@@ -60,7 +61,7 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
         var output = parsed.InvocationConfiguration.Output;
         var report = await new CostComparison(request, output).RunAsync(folder, stop);
         output.WriteLine($"Details: cost.json, cost.svg and cost.bench in {folder}");
-        output.WriteLine($"{report.Status.ToString().ToUpperInvariant()}: {report.Describe()}.");
+        VerdictLine.List(report.Status.ToString().ToUpperInvariant(), report.Describe()).ForEach(output.WriteLine);
         return report.Status switch
         {
             BudgetStatus.Kept => ExitCode.Valid,

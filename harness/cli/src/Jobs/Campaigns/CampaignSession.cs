@@ -163,7 +163,7 @@ internal static class CampaignSession
         foreach (var item in untested)
             output.WriteLine(ErrorLine.Of($"will not be tested: {item.Name}: {item.Why}"));
         var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);
-        foreach (var gap in gaps)
+        foreach (var gap in gaps.Where(gap => !gap.IsWaived))
             output.WriteLine($"will not be tested: {GapText.Describe(gap)}");
         if (GapText.Remedy(campaign, gaps) is { } remedy)
             output.WriteLine(remedy);

@@ -30,7 +30,7 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         session.Print([.. ReproSession.Indent(before), $"Old build: {before.Reason}.", $"New build: {after.Reason}."]);
         if (!before.ShowsBug)
         {
-            session.End($"UNKNOWN: the old build did not show {issue.Id} either. Check --against, or raise --repeat");
+            session.End("UNKNOWN", $"the old build did not show {issue.Id} either. Check --against, or raise --repeat");
             return Verdict.Unknown;
         }
 
@@ -49,11 +49,11 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         session.Print("");
         if (verdict == Verdict.Valid && session.Known.Issues.Any(open => gone.Exists(one => one.Id == open.Id)))
             session.Print(AdviseRecording(ids));
-        session.End(verdict switch
+        session.End(verdict == Verdict.Valid ? "FIXED" : "NOT PROVEN", verdict switch
         {
-            Verdict.Valid => $"FIXED: {issue.Id} is gone, and the new build passes a pull request against the old one",
-            Verdict.Invalid => $"NOT PROVEN: the reproduction of {issue.Id} passes, but the pull request above fails",
-            _ => $"NOT PROVEN: the reproduction of {issue.Id} passes, but the pull request above has no result",
+            Verdict.Valid => $"{issue.Id} is gone, and the new build passes a pull request against the old one",
+            Verdict.Invalid => $"the reproduction of {issue.Id} passes, but the pull request above fails",
+            _ => $"the reproduction of {issue.Id} passes, but the pull request above has no result",
         });
         return verdict;
     }

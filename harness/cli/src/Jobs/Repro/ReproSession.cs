@@ -70,8 +70,8 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         var left = issues.Count - rows.Count;
         if (FindStored is not null)
             PrintWrapped($"Next: {Advise(rows, left)}");
-        End((names.Any() ? $"FAIL: {string.Join(", ", names)}; " : "")
-            + string.Join(", ", left == 0 ? counts : counts.Append($"{left} not tried")));
+        var tally = string.Join(", ", left == 0 ? counts : counts.Append($"{left} not tried"));
+        End(names.Any() ? "FAIL" : "RESULT", names.Any() ? $"{string.Join(", ", names)}; {tally}" : tally);
         return rows.Where(row => row.Issue.CanBeReproduced && !row.Result.IsUntested(row.Issue))
             .Select(row => (Verdict?)row.Result.Verdict).Append(left == 0 ? null : Verdict.Unknown)
             .Max() ?? Verdict.Unknown;
@@ -117,11 +117,11 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         Print([.. Indent(result), ""]);
         if (result.ShowsBug)
             Print(issue.Source.Select(place => $"Look at: {GoCheckout.Locate(place)}"));
-        End($"{NameStatus(issue, result).ToUpperInvariant()}: {Name(issue, result)}: {result.Reason}");
+        End(NameStatus(issue, result).ToUpperInvariant(), $"{Name(issue, result)}: {result.Reason}");
         return result.Verdict;
     }
 
-    public void End(string text) => PrintWrapped($"{text.TrimEnd('.')}.{Mark}");
+    public void End(string heading, string cause) => Print(VerdictLine.List(heading, cause.TrimEnd('.'), $".{Mark}"));
 
     private static string NameStatus(KnownIssue issue, ReproResult result) => result.Verdict switch
     {

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
@@ -32,8 +33,9 @@ internal static class SeriesText
 
     /// <summary>Formats the summary of repeated runs, ending in "N of M invalid".</summary>
     /// <param name="sought">The cause that the plan once showed; null for none.</param>
-    /// <param name="heading">The prefix of the last line.</param>
-    public static IEnumerable<string> Summarize(IReadOnlyList<RunSample> runs, SoughtCause? sought, string heading)
+    /// <param name="lead">What precedes that count in the last line.</param>
+    public static IEnumerable<string> Summarize(
+        IReadOnlyList<RunSample> runs, SoughtCause? sought, Verdict verdict, string lead = "")
     {
         var invalid = runs.Count(run => run.Verdict == Verdict.Invalid);
         var uncounted = runs
@@ -55,10 +57,12 @@ internal static class SeriesText
                 CultureInfo.InvariantCulture, $"This rules out a rate of {percent}% or more, with 95% confidence.");
         }
 
-        yield return $"{heading} {invalid} of {runs.Count - uncounted.Count} invalid";
+        foreach (var line in Conclude(verdict, $"{lead}{invalid} of {runs.Count - uncounted.Count} invalid"))
+            yield return line;
     }
 
-    public static string Heading(Verdict verdict) => $"{VerdictName.Of(verdict).ToUpperInvariant()}:";
+    public static List<string> Conclude(Verdict verdict, string reason) =>
+        VerdictLine.List(VerdictName.Of(verdict).ToUpperInvariant(), reason, "");
 
     /// <summary>Formats one line per failure cause. A regression also names the first run that showed it.</summary>
     public static IEnumerable<string> List(BuildComparison comparison) =>

@@ -150,7 +150,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
                 PrintableText.Of($"No longer known: {IssueReference.Parse(cause.Known!).Id}: {cause.What}")),
             $"Replay: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}",
             PrintableText.Of($"Tested: {tested.Build}"),
-            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: {reason}{tested.Mark}",
+            VerdictLine.Format(VerdictName.Of(known.Of(verdict)).ToUpperInvariant(), [reason], tested.Mark),
         ];
         return verdict;
     }

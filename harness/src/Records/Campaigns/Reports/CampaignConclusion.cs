@@ -130,6 +130,8 @@ internal static class CampaignConclusion
         ];
         foreach (var (title, names) in lists.Where(list => list.Names.Count > 0))
             yield return $"{title}: {string.Join(", ", Shorten(names, MaxNames))}";
+        if (!isAboutRelease && result.Verdict == Verdict.Valid && GapText.CountAllowed(result) is { } allowed)
+            yield return allowed;
         var similar = gaps.Select(gap => gap.Item).Where(item => FeatureSurvey.HasLine(item.Why));
         foreach (var item in similar.DistinctBy(item => item.Why).Take(Feature.All.Length))
             yield return $"   {item.Name}: {item.Why}";

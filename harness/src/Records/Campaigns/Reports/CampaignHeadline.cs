@@ -3,17 +3,19 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Formats a campaign's verdict and its reasons as one sentence.</summary>
+/// <summary>Formats a campaign's verdict and its reasons as one short line.</summary>
 internal static class CampaignHeadline
 {
-    /// <summary>Builds the headline, with the most severe reasons first.</summary>
+    /// <summary>Builds the headline, with the most severe reasons first, as far as they fit.</summary>
     public static string Of(CampaignResult result)
     {
         var (verdict, gaps) = (result.Verdict, result.Gaps);
         var open = gaps.Where(gap => result.Campaign.IsComplete && !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
+        var untested = gaps.Count(gap => !gap.IsWaived || result.Campaign.IsComplete);
         var unmet = PromiseRow.ListUnmet(result).ToLookup(row => row.IsBroken, row => row.Promise.Id);
         var ofCauses = result.Final.Any(run => run.Counted == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
         var lastGood = result.Find<LastGoodResult>()?.Build;
@@ -33,17 +35,15 @@ internal static class CampaignHeadline
             (Verdict.Unknown, UntestedFeatures.List(result) is [] ? null : "a feature never succeeded"),
             (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
             (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),
+            (Verdict.Valid, result.LeftForTime is > 0 and var left ? $"{left} more left out for lack of time" : null),
+            (Verdict.Valid, untested > open.Count ? $"{Plural(untested - open.Count, "item")} not tested" : null),
             .. stages[false],
-            (Verdict.Valid, gaps.Length == open.Count
-                ? null
-                : $"{Plural(gaps.Length, "item")} not tested"
-                    + (gaps.Count(gap => gap.IsWaived) is > 0 and var waived ? $" ({waived} allowed)" : "")),
         ];
         var texts = parts.OrderByDescending(part => part.Weight).Select(part => part.Text).OfType<string>();
         var heading = verdict == Verdict.Valid && lastGood is not null
             ? $"NO REGRESSION SHOWN since {ShortText.Of(lastGood)}"
             : VerdictName.Of(verdict).ToUpperInvariant();
-        return $"{heading}: {string.Join("; ", texts)}.";
+        return VerdictLine.Format(heading, texts);
     }
 
     public static string Plural(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";

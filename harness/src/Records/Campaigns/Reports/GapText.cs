@@ -29,6 +29,23 @@ internal static class GapText
             ? "This campaign cannot be valid without all its runs. Run it again to resume, or give a larger --budget."
             : null;
 
+    /// <summary>Counts what a campaign has left out and may leave out; null for nothing.</summary>
+    internal static string? CountAllowed(CampaignResult result)
+    {
+        var runs = result.Campaign.Skipped.Select(run => run.Reason).Where(why => why.Reason == UntestedReason.LeftOut);
+        var gaps = result.Gaps.Where(gap => gap.IsWaived).Select(gap => gap.Item).Except(runs).ToList();
+        var avoided = gaps.Count(item => item.Reason is UntestedReason.Avoided or UntestedReason.Quarantined);
+        (int Count, string Noun, string Why)[] counts =
+        [
+            (result.LeftForTime, "run", "for lack of idle time"),
+            (avoided, "item", "to avoid known bugs"),
+            (gaps.Count - avoided, "item", "on purpose"),
+        ];
+        var texts = counts.Where(one => one.Count > 0)
+            .Select(one => $"{TextLayout.Count(one.Count, one.Noun)} {one.Why}");
+        return texts.Any() ? $"Left out: {string.Join(", ", texts)}. The report names them." : null;
+    }
+
     internal static string Name(CampaignGap gap) =>
         $"{gap.Item.Name} ({Explain(gap)})";
 

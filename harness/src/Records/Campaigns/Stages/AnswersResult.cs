@@ -16,18 +16,18 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
     /// <param name="names">The names of the JUnit suite and JSON field, of the JUnit case, and of the section.</param>
     public StageReport Describe(CampaignResult result, (string Suite, string Case, string Title) names, string? lead)
     {
-        var text = Twins.Describe();
+        var (text, doubts) = (TwinHeadline.Summarize(Twins), Twins.ListDoubts());
         var items = new TwinItems(Twins, result.Campaign.Tested.Subjects.FirstOrDefault()).List()
             .ToLookup(item => item.Tone == Tone.Bad);
         var details = items[true].SelectMany(item => ItemText.FormatWhole(item.Text, item));
-        return new(names.Suite, [new(names.Case, Twins.Verdict, text) { Details = details }])
+        return new(names.Suite, [new(names.Case, Twins.Verdict, Twins.Describe()) { Details = details }])
         {
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
             Harm = Twins.FindHarm(),
             Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
             Figures = Twins.Measurements.Select(one => one.Describe()),
             Problems = Twins.Verdict == Verdict.Unknown
-                ? [ReportItem.Problem(Verdict.Unknown, text)]
+                ? [ReportItem.Problem(Verdict.Unknown, text) with { Evidence = [.. doubts.Skip(1)] }]
                 : items[true].Select(item => item with { Next = Advise(item) }).Concat(
                     from item in items[false]
                     where item.Label == TwinReport.OldBug

@@ -28,7 +28,9 @@ internal sealed record CostResult(CostReport Cost) : IStageResult
         var report = new StageReport("cost", [new("within-budget", Outcome, Cost.Describe())])
         {
             Clause = Cost.FormatBriefly(),
-            Summary = Outcome is null ? $"Cost: {Cost.Describe()}." : null,
+            Summary = Outcome is not null ? null
+                : Cost.Failure is not null ? $"Cost: {Cost.Describe()}."
+                : $"Cost: no budget is shown to be exceeded, but {Cost.CountNoisy()} were too noisy to judge.",
             Sections = [section],
             Fields = [("cost", Cost)],
         };
