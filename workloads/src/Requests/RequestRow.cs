@@ -26,6 +26,9 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
 
     public bool MayFail { get; init; }
 
+    /// <summary>Its place among the rows of a <c>repeat</c>, from 1.</summary>
+    public int Turn { get; init; } = 1;
+
     /// <summary>Whether patterns must equal the whole normalized reply, rather than match selected fields.</summary>
     public bool IsExact { get; init; }
 

@@ -44,7 +44,9 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
     /// <param name="isReproduction">Whether <c>||</c> and <c>=></c> are operators. In a table they are data.</param>
     /// <exception cref="FormatException">The line is malformed.</exception>
     public IEnumerable<RequestRow> Read(string line, bool isReproduction) =>
-        TableReader.Expand(line).SelectMany(Repeat).Select(row => ParseRow(row, isReproduction));
+        from text in TableReader.Expand(line)
+        from turn in Repeat(text).Index()
+        select ParseRow(turn.Item, isReproduction) with { Turn = turn.Index + 1 };
 
     private static IEnumerable<string> Repeat(string row) => TakeNumber(ref row, "repeat", MaxRepeats) is { } count
         ? Enumerable.Range(1, count).Select(turn => row.Replace("${turn}", $"{turn}", StringComparison.Ordinal))

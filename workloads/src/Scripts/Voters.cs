@@ -122,10 +122,10 @@ internal sealed class Voters(StepContext step)
         {
             var (audit, disk) = step.State.Audit.Add([image]);
             step.Outcome.Add(LifeOutcome.Violations, audit.Check(disk, "", step.Outcome.Evidence.AddProof));
-            if (!disk.CanReadEntries || disk.FindClearEntry() is not { } entry)
+            if (!disk.CanReadEntries || disk.ListClearEntries() is not [_, ..] entries)
                 continue;
             step.Outcome.Add(LifeOutcome.Violations, LifeViolations.ClearEntry);
-            step.Outcome.Evidence.AddFailure($"the log of {image.Node}", $"a {entry.Kind} entry has no envelope");
+            step.Outcome.Evidence.AddProof($"in cleartext on {image.Node}", string.Join(", ", entries));
         }
 
         if (step.CanServe)

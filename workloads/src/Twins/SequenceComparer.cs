@@ -187,7 +187,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         // A transaction that a table spells out is meant to be sent as it stands.
         var reason = Avoided[named.Operation].Concat(request.Batch < 0 ? [] : Avoided[named.Name]).FirstOrDefault();
         if (reason is not null)
-            ledger.Omit($"{request.Name}: avoided for {reason}");
+            ledger.Avoid(request.Name, reason);
         return reason is not null || _unanswered.Contains(Generalize(request)) || suspects.EndsCandidate(request);
     }
 }

@@ -14,6 +14,7 @@ internal sealed partial class TwinLedger(IReadOnlyList<RequestTable> tables)
     /// </summary>
     private const double MaxRefusedShare = 0.5;
 
+    private readonly SortedSet<string> _omitted = new(StringComparer.Ordinal), _avoided = new(StringComparer.Ordinal);
     private readonly Dictionary<(RequestTable Table, string Name), (int Equal, int Accepted, int Read)> _counts = [];
     private readonly HashSet<(RequestTable Table, string Name)> _shipped = [], _serverErrors = [], _served = [];
     private readonly Dictionary<string, Suspect> _unrepeatedErrors = new(StringComparer.Ordinal);
@@ -33,11 +34,16 @@ internal sealed partial class TwinLedger(IReadOnlyList<RequestTable> tables)
     /// </summary>
     public bool IsCandidateErratic => _oddReplies >= MaxOddReplies;
 
-    public SortedSet<string> Omissions { get; } = new(StringComparer.Ordinal);
+    /// <summary>What was not compared. The requests that known bugs rule out share one line.</summary>
+    public IEnumerable<string> Omissions => _avoided.Count == 0
+        ? _omitted
+        : _omitted.Append($"to avoid known bugs: {string.Join(", ", _avoided)}");
 
     public int Equal => _counts.Values.Sum(count => count.Equal);
 
-    public void Omit(string what) => Omissions.Add(what);
+    public void Omit(string what) => _omitted.Add(what);
+
+    public void Avoid(string request, string bug) => _avoided.Add($"{request} ({bug})");
 
     public void Dismiss(Suspect suspect, ReplayResult result)
     {

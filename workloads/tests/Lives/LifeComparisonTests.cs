@@ -21,7 +21,7 @@ internal sealed class LifeComparisonTests
 
         Assert.That((report.Verdict, report.Differences.Length), Is.EqualTo((Verdict.Valid, 0)));
         Assert.That(report.Equal, Is.GreaterThan(100));
-        Assert.That(report.NotCompared, Has.One.Contains("tier 1"));
+        Assert.That(report.NotCompared, Has.One.Contains("restart in each phase is left unfinished"));
     }
 
     [Test]
@@ -38,7 +38,7 @@ internal sealed class LifeComparisonTests
         var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
 
         Assert.That(seen, Is.SupersetOf(LifeBugs.ListShortest(issues).Select(life => $"{life}").ToHashSet()));
-        Assert.That(report.NotCompared, Has.One.Contains("tier 1"));
+        Assert.That(report.NotCompared, Has.One.Contains("restart in each phase is left unfinished"));
 
         LifeOutcome Record(Life life, int earlier, LifeOutcome outcome)
         {

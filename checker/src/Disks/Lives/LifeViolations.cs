@@ -36,7 +36,7 @@ internal static class LifeViolations
         (RaftNonce, ExposesData, "a nonce is used twice under a raft key"),
         (ClearStore, ExposesData, "a value is stored in cleartext after the storage cutover"),
         (ClearLog, ExposesData, "a value is in the Raft log in cleartext after the raft cutover"),
-        (ClearEntry, ExposesData, "a key change or a registration follows the raft cutover in cleartext"),
+        (ClearEntry, ExposesData, "a log entry follows the raft cutover in cleartext"),
         (Undecryptable, LosesData, "a row or log entry does not decrypt with the key that it names"),
         (WrongValue, LosesData, "a read returns a value that was never written"),
         (LostWrite, LosesData, "an acknowledged write that overlapped a key change is lost"),

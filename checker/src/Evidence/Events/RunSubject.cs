@@ -75,7 +75,7 @@ internal sealed record RunSubject(string Driver, string Node) : EventData
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool CarriesLists { get; init; }
 
-    /// <summary>The build and the known issues that the project file names, each as <c>--OPTION=VALUE</c>.</summary>
+    /// <summary>The project file, and the build and known issues that it gave, as <c>--OPTION=VALUE</c>.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal ImmutableArray<string>? OfProject { get; init; }

@@ -41,10 +41,17 @@ internal static partial class LogLines
 
     /// <summary>Matches a routine line from slog, the Raft library or Pebble.</summary>
     [GeneratedRegex(
-        @"^\S+ \S+ +((DEBUG|INFO|WARN|(?<error>ERROR)):? |\[JOB |Found \d+ WALs|- \d+: )", Options, Timeout)]
+        @"^\S+ \S+ +((DEBUG|INFO|(?<warning>WARN)|(?<error>ERROR)):? |\[JOB |Found \d+ WALs|- \d+: )",
+        Options,
+        Timeout)]
     public static partial Regex Background { get; }
 
     /// <summary>Lines that depend on timing: the Raft library's, Pebble's, and those about absent peers.</summary>
     [GeneratedRegex(@"^raft|\[JOB |outbound dispatch failed|attempt failed", Options, Timeout)]
     public static partial Regex Noise { get; }
+
+    /// <summary>Checks whether a running node's line is an error, or neither routine nor noise.</summary>
+    public static bool MayExplain(string line) => Background.Match(line) is var match
+        && (match.Groups["error"].Success
+            || (!Noise.IsMatch(line) && (!match.Success || match.Groups["warning"].Success)));
 }

@@ -3,6 +3,9 @@ namespace Elastickv.Jepsen.Checker.Formats.Upstream;
 /// <summary>The fixed bytes by which the node's files and values are recognized.</summary>
 internal static class Magics
 {
+    /// <summary>The first byte of a log entry that extends the clock's lease.</summary>
+    public const byte ClockLeaseTag = 0x02;
+
     /// <summary>The header of a snapshot. One digit of its version follows.</summary>
     public static ReadOnlySpan<byte> SnapshotHeader => "EKVTHLC"u8;
 

@@ -38,7 +38,8 @@ internal static class KnownIssueCommand
         var shipped = new Option<bool>("--shipped") { Description = $"Prints the list '{KnownIssueFile.Shipped}'." };
         var fixes = new Option<string[]>("--fixed")
         {
-            Description = $"Marks these bugs as fixed in {ProjectFile.Name}, so that campaigns fail if one comes back.",
+            Description = $"Marks these bugs as fixed, in {FixedBugFolder.Name}/ beside the project file, so that "
+                + "campaigns fail if one comes back.",
             HelpName = "ids",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -75,7 +76,7 @@ internal static class KnownIssueCommand
     private static int RecordFixes(ParseResult parsed, string[] ids, bool namesRuns, Option[] others)
     {
         if (namesRuns || others.Any(option => ProjectOptions.IsOnCommandLine(parsed, option)))
-            throw new BadInputException("--fixed only changes the project file: leave out runs and other options.");
+            throw new BadInputException("--fixed only records fixes: leave out runs and other options.");
         foreach (var line in FixRecorder.Record(ProjectOptions.FindSource(parsed), ids))
             parsed.InvocationConfiguration.Output.WriteLine(ErrorLine.Of(line));
         return ExitCode.Valid;
@@ -83,7 +84,8 @@ internal static class KnownIssueCommand
 
     private static string Describe(IReadOnlyList<string> added, string file) => ErrorLine.Of(added.Count == 0
         ? $"There is nothing new to add to {file}."
-        : $"Added {string.Join(", ", added)} to {file}. Give each the id and link of its bug report.") + "\n";
+        : $"Added {string.Join(", ", added)} to {file}.") + "\n"
+        + (added.Count == 0 ? "" : "Give each entry the id and link of its bug report.\n");
 
     /// <summary>
     /// Drafts known issues from the invalid runs, and throws if none is invalid. Other runs are skipped, since a race

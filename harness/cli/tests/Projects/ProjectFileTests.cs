@@ -156,31 +156,41 @@ internal sealed class ProjectFileTests : IDisposable
         Assert.That(Directory.GetFileSystemEntries(_folder), Is.Empty);
     }
 
-    [TestCase("{}", "{\n  'k': ['b']}")]
-    [TestCase("{'x': {'k': 1}} // é", "{\n  'k': ['b'],'x': {'k': 1}} // é")]
-    [TestCase("/* é 'k' */{'k': [/* none */]}", "/* é 'k' */{'k': ['b'/* none */]}")]
-    [TestCase("{'k': null}", "{'k': ['b']}")]
-    [TestCase("{'k': 'a'}", "{'k': ['a', 'b']}")]
-    [TestCase("{'k': ['a',]}", "{'k': ['a', 'b',]}")]
-    [TestCase("{'k': [\r\n    'a' // why\r\n]}", "{'k': [\r\n    'b',\r\n    'a' // why\r\n]}")]
-    public void A_value_is_added_and_the_rest_of_the_text_stays(string before, string after) => Assert.That(
-        ProjectEditor.Append(before.Replace('\'', '"'), "k", ["b"]), Is.EqualTo(after.Replace('\'', '"')));
-
-    [TestCase("", true)]
-    [TestCase("||||||| base\n  'drop-known': [],\n", true)]
-    [TestCase("  'accept-known': true,\n", false)]
-    public async Task A_conflict_of_two_recorded_fixes_is_resolved_and_no_other(string more, bool isResolved)
+    [Test]
+    public async Task The_fixes_of_two_branches_merge_without_conflict()
     {
-        const string Start = "{\n  'known-issues': ['elastickv'],\n";
-        var text = $"{Start}<<<<<<< HEAD\n  'drop-known': ['U-70'],\n{more}=======\n  'drop-known': ['U-20'],\n"
-            + ">>>>>>> other\n}\n";
-        await File.WriteAllTextAsync(Project, text.Replace('\'', '"'));
+        await CommandLineRun.OfAsync("init", _folder);
+        await GitAsync("init -b first", "add .", "commit -m start", "branch second");
+        await CommandLineRun.OfAsync("known-issue", "--fixed", "U-05,U-06", "--project", Project);
+        await GitAsync("add .", "commit -m first", "checkout second");
+        await CommandLineRun.OfAsync("known-issue", "--fixed", "U-06,U-09", "--project", Project);
 
-        await CommandLineRun.OfAsync("known-issue", "--fixed", "U-70", "--project", Project);
+        await GitAsync("add .", "commit -m second", "merge first -m both");
 
         Assert.That(
-            (await File.ReadAllTextAsync(Project)).Replace('"', '\''),
-            Is.EqualTo(isResolved ? $"{Start}  'drop-known': ['U-70', 'U-20'],\n}}\n" : text));
+            ProjectFile.Read(Project).Entries.Single(entry => entry.Key.Name == ProjectKey.DropKnown).Values,
+            Is.EqualTo(["U-05", "U-06", "U-09"]));
+
+        async Task GitAsync(params string[] commands)
+        {
+            foreach (var command in commands)
+            {
+                var words = $"-c user.name=a -c user.email=a@example.com -c commit.gpgsign=false {command}".Split(' ');
+                var run = await Checkout.RunAsync("git", ["-C", _folder, .. words]);
+                Assert.That(run.Code, Is.Zero, command);
+            }
+        }
+    }
+
+    [Test]
+    public async Task A_recorded_fix_that_no_list_has_is_named_with_its_file()
+    {
+        await CommandLineRun.OfAsync("init", _folder);
+        new FixedBugFolder(_folder).Add("../X-1");
+
+        var run = await CommandLineRun.OfAsync("repro", "--list", "--project", Project);
+
+        run.IsBadInput(Path.Combine(_folder, "jepsen-fixed", "..%2FX-1.txt"));
     }
 
     [Test]
@@ -194,9 +204,8 @@ internal sealed class ProjectFileTests : IDisposable
         await RunAsync("known-issue --fixed U-97 U-06 U-70");
         var list = await RunAsync("repro --list --drop-known U-05,U-70");
 
-        Assert.That(
-            await File.ReadAllTextAsync(Project),
-            Is.EqualTo(before.Replace("known\": []", "known\": [\"U-97\", \"U-06\"]", StringComparison.Ordinal)));
+        Assert.That(await File.ReadAllTextAsync(Project), Is.EqualTo(before));
+        Assert.That(new FixedBugFolder(_folder).ListIds(), Is.EqualTo(["U-06", "U-97"]));
         Assert.That(
             list.Output, Does.Contain("U-06 (fixed)").And.Contain("U-05 (fixed)").And.Contain("U-70 (fixed)"));
 

@@ -34,6 +34,17 @@ internal sealed class RequestTrialTests
         Assert.That((result.Verdict, result.IsOtherFailure), Is.EqualTo((Verdict.Unknown, true)), result.Reason);
     }
 
+    [Test]
+    public async Task A_failure_shows_only_the_first_and_the_last_turn_of_a_repeat()
+    {
+        var result = await SendAsync("repeat 9 SET k${turn} v\nrepeat 9 INCR n => {\"at-most\":3}", TimeSpan.Zero);
+
+        Assert.That(
+            string.Join('|', result.Details.Where(line => line[0] != ' ')),
+            Is.EqualTo("> SET k1 v|... 7 more turns of that row|> SET k9 v"
+                + "|> INCR n|... 2 more turns of that row|> INCR n"));
+    }
+
     private static async Task<ReproResult> SendAsync(string row, TimeSpan limit)
     {
         var build = new RunSubject(RunSubject.ProcessDriver, BuiltPrograms.Node) { IsNamed = true };

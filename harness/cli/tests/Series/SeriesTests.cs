@@ -74,9 +74,9 @@ internal sealed class SeriesTests : IDisposable
     [Test]
     public void Repeats_end_with_the_count_of_runs_that_reached_the_trigger()
     {
-        var clean =
-            SeriesText.Summarize([Unreached, .. Enumerable.Repeat(Clean, 10)], SoughtCause.Of(Stale), "").ToList();
-        var flaky = SeriesText.Summarize([Showing(Stale), Clean], sought: null, "");
+        var clean = SeriesText
+            .Summarize([Unreached, .. Enumerable.Repeat(Clean, 10)], SoughtCause.Of(Stale), Verdict.Valid).ToList();
+        var flaky = SeriesText.Summarize([Showing(Stale), Clean], sought: null, Verdict.Invalid);
 
         Assert.That(clean, Has.One.Contains("26%"));
         Assert.That(clean[^1], Does.EndWith(" 0 of 10 invalid"));

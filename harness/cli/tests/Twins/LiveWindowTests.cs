@@ -33,6 +33,8 @@ internal sealed class LiveWindowTests
 
         Assert.That(outcomes.Select(outcome => $"{outcome}"), Has.One.Contains(sign));
         Assert.That(outcomes[1][LifeOutcome.Violations], Is.Empty);
+        if (sign == "cleartext-entry")
+            Assert.That(outcomes[0].Evidence.Lines, Has.Some.Match(@"^in cleartext on n.: .*\d \(a registration\)"));
     }
 
     [Test]

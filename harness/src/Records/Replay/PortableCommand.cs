@@ -8,7 +8,7 @@ internal static partial class PortableCommand
     private static readonly string[] FileOptionNames =
     [
         "scenario", "repro", "known-issue", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues",
-        "approve", "explain",
+        "--project", "approve", "explain",
     ];
 
     /// <summary>

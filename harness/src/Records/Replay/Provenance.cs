@@ -74,7 +74,7 @@ internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeO
     {
         { IsNamed: false, RecordedOn: { IsNamed: true } recorded } =>
             $"the plan was recorded on {Name(recorded)}. To replay it there, add "
-            + ShellWords.Join(ReplayCommand.Options(recorded)),
+            + ShellWords.Join(ReplayCommand.Options(recorded with { OfProject = null })),
         { IsNamed: false } when subject.Lists.Contains(ShippedList) =>
             "elastickv's known issues were applied to the reference node. Did you forget --node-binary or --image?",
         _ => null,

@@ -59,7 +59,7 @@ internal static class ItemText
             : [steps[0], $"... {steps.Length - MaxSteps + 1} more lines", .. steps.TakeLast(MaxSteps - 2)];
 
     /// <summary>Keeps the last lines of each source, because a log ends with the reason for a failure.</summary>
-    private static IEnumerable<string> ShortenEvidence(ImmutableArray<string> lines)
+    public static IEnumerable<string> ShortenEvidence(ImmutableArray<string> lines)
     {
         lines = lines.RemoveAll(IsRoutine);
         if (lines.Length <= MaxEvidence)

@@ -34,7 +34,7 @@ internal sealed class CampaignCostTests
         var kept = Measured(0.95, 1.05);
         var cost = kept with { Ratios = kept.Ratios.Add(Measured(0.5, 1.5).Ratios[0] with { Name = "write-p99" }) };
 
-        Assert.That(CampaignHeadline.Of(Finish(cost)), Does.Contain("within 1 of 2 budgets (too noisy: write-p99)"));
+        Assert.That(CampaignHeadline.Of(Finish(cost)), Does.Contain("cost too noisy in 1 of 2 measures"));
         Assert.That(cost.Describe(), Does.Contain("budgets of write-throughput; too noisy to judge: write-p99"));
     }
 

@@ -35,5 +35,20 @@ internal sealed class ReproOptionsTests
     public void Without_a_project_the_build_is_named() =>
         Assert.That(Format(Usual with { OfProject = null }), Does.StartWith("--node-binary /repo/node --known-issues"));
 
+    [Test]
+    public void A_replay_names_the_project_file_and_only_what_overrides_it()
+    {
+        var usual = Usual with { OfProject = ["--project=/repo/p.json", "--accept-known=true", .. Usual.OfProject!] };
+        var typed = Usual with { OfProject = ["--project=/repo/p.json"], MoreKnownIssues = [], AcceptsKnown = false };
+
+        Assert.That(FormatAll(usual), Is.EqualTo("--project /repo/p.json"));
+        Assert.That(
+            FormatAll(typed with { DroppedKnownIssues = ["A", "B"] }),
+            Does.EndWith("/repo/node --known-issues elastickv --drop-known A,B --accept-known=false"));
+        Assert.That(FormatAll(typed with { KnownIssues = null }), Does.EndWith("/repo/node --known-issues none"));
+
+        static string FormatAll(RunSubject subject) => string.Join(' ', ReplayCommand.Options(subject));
+    }
+
     private static string Format(RunSubject subject) => string.Join(' ', ReplayCommand.ReproOptions(subject));
 }

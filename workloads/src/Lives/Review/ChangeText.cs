@@ -58,7 +58,7 @@ internal static class ChangeText
     {
         var isStart = change.Subject == "start";
         var title = change.Direction == Direction.Safer ? change.Subject : change.Line.Title;
-        var input = change.Item.StartsWith("phase ", StringComparison.Ordinal) ? "in" : "after";
+        var input = InputText.HasPhase(change.Item) ? InputText.Describe(change.Item) : $"after {change.Item}";
         var words = change.Direction switch
         {
             Direction.Halts => change.Trial.Candidate.HasCrashed ? "it now crashes" : "a node now stops or stalls",
@@ -85,7 +85,7 @@ internal static class ChangeText
             { Direction: Direction.New } => $"the base lacks {change.Item}",
             { Direction: Direction.Reworded } or { Direction: Direction.Changed, Forks: false } or { Old: "" } =>
                 $"{title}: {change.Item}",
-            _ => $"{title}: {words}, {input} {change.Item}",
+            _ => $"{title}: {words}, {input}",
         };
     }
 

@@ -156,10 +156,9 @@ internal sealed class ClusterOptions
         return request with { KnownIssues = BugTrials.AddTo(request, parsed.InvocationConfiguration.Output) };
     }
 
-    private RunSubject Name(ParseResult parsed, DriverChoice driver) =>
-        Subjects.Name(driver.Driver, parsed.GetValue(_nodeBinary), parsed.GetValue(_image), parsed.GetValue(_commit))
-            with
-        { OfProject = ProjectOptions.ListDefaults(parsed, "node-binary", "image", "known-issues", "drop-known") };
+    private RunSubject Name(ParseResult parsed, DriverChoice driver) => ProjectOptions.RecordIn(
+        Subjects.Name(driver.Driver, parsed.GetValue(_nodeBinary), parsed.GetValue(_image), parsed.GetValue(_commit)),
+        parsed);
 
     public static Option<bool> CreateVerboseOption() => new("--verbose")
     {

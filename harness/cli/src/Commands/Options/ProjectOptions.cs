@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -23,6 +23,10 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     /// <summary>The commands that read the project file silently, because their output may be a document.</summary>
     private static readonly string[] SilentCommands =
         ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor"];
+
+    /// <summary>A replay command spells out the other keys, since a campaign's parts add to their values.</summary>
+    private static readonly string[] RecordedKeys =
+        ["node-binary", "image", "known-issues", "accept-known", ProjectKey.DropKnown];
 
     private ProjectFile Source => file;
 
@@ -52,14 +56,17 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
 
     public static ProjectFile? FindSource(ParseResult parsed) => (parsed.Configuration as ProjectOptions)?.Source;
 
-    /// <summary>
-    /// Lists these keys of the project file as options. Returns null unless a command finds that file by itself.
-    /// </summary>
-    public static ImmutableArray<string>? ListDefaults(ParseResult parsed, params string[] keys) =>
-        FindSource(parsed) is { } project && !IsGiven(parsed, OptionName)
-            ? [.. project.Entries.Where(entry => keys.Contains(entry.Key.Name))
-                .SelectMany(entry => entry.Values, (entry, value) => $"{entry.Key.Option}={value}")]
-            : null;
+    /// <summary>Adds the project file and what it has supplied, so that a replay command need only name it.</summary>
+    public static RunSubject RecordIn(RunSubject subject, ParseResult parsed) => subject with
+    {
+        OfProject = parsed.Configuration is ProjectOptions project
+            ? [
+                $"{OptionName}={project.Source.FullName}",
+                .. project.Supplied.Where(entry => RecordedKeys.Contains(entry.Key.Name))
+                    .SelectMany(entry => entry.Values, (entry, value) => $"{entry.Key.Option}={value}"),
+            ]
+            : IsGiven(parsed, OptionName) ? [$"{OptionName}={ProjectFile.None}"] : null,
+    };
 
     /// <summary>Parses a correct command line again, with what the project file adds to it.</summary>
     public static ParseResult Apply(ParseResult parsed, string[] args)
@@ -94,6 +101,9 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     {
         var words = error.Split([' ', '\'', '"', ',', ';']).Select(word => word.TrimEnd(':', '.'))
             .ToHashSet(StringComparer.Ordinal);
+        if (FindSource(parsed) is { } source && new FixedBugFolder(source.Folder) is var folder
+            && folder.ListIds().Find(words.Contains) is { } id)
+            return $"{error} (it is recorded in {folder.Locate(id)})";
         return parsed.Configuration is ProjectOptions project
             && project.Supplied.FirstOrDefault(one => words.Overlaps(one.Values.Add(one.Key.Option))) is { } entry
             ? $"{error} (\"{entry.Key.Name}\" is set in {project.Source.FullName}:{entry.Line})"

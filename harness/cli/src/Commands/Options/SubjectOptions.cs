@@ -50,6 +50,7 @@ internal sealed class SubjectOptions
             var node = _programs.AddTo(Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit)), parsed);
             node = _upgrade.AddTo(
                 node with { Previous = recorded?.Driver == node.Driver ? recorded.Previous : null }, parsed);
+            node = ProjectOptions.RecordIn(node, parsed);
             subjects.Add(new CampaignSubject(choice, await NodeSupport.ProbeMachineAsync(choice.Driver, stop), node));
         }
 

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Approvals;
@@ -8,8 +9,6 @@ namespace Elastickv.Jepsen.Cli.Jobs.Approvals;
 /// <summary>Puts an approval's direction, subject and items into plain words.</summary>
 internal static class ApprovalWords
 {
-    private const string Phase = "phase ", After = "after ";
-
     /// <summary>What each field of a life's outcome is about.</summary>
     private static readonly Dictionary<string, string> Fields = new(StringComparer.Ordinal)
     {
@@ -22,19 +21,6 @@ internal static class ApprovalWords
         [LifeOutcome.Leftovers] = "the files that a failed start leaves",
         [LifeOutcome.Answer] = "the call's reply",
         [LifeOutcome.Reads] = "what reads return",
-    };
-
-    private static readonly Dictionary<char, string> Phases = new()
-    {
-        ['G'] = "with two Raft groups",
-        ['P'] = "with a leader and a learner",
-        ['V'] = "with two voters",
-        ['W'] = "with two voters and two Raft groups",
-        ['T'] = "with three voters",
-        ['N'] = "before the bootstrap",
-        ['B'] = "after the bootstrap",
-        ['S'] = "after the storage cutover",
-        ['R'] = "after the raft cutover",
     };
 
     public static string Summarize(ApprovalLine line, TwinDifference? seen)
@@ -112,17 +98,7 @@ internal static class ApprovalWords
             return item.Replace(" -> ", " becomes ", StringComparison.Ordinal);
         if (FindField(item) is { } field)
             return $"in {field}: {item.Split(' ', 2)[1]}";
-        var isPhase = item.Split(", ").ToLookup(part => part.StartsWith(Phase, StringComparison.Ordinal));
-        var isPast = isPhase[true].SelectMany(part => part[Phase.Length..]).Select(Phases.GetValueOrDefault)
-            .OfType<string>().Concat(isPhase[false].Select(part => $"{After}\"{DescribeStep(part)}\""))
-            .ToLookup(words => words.StartsWith(After, StringComparison.Ordinal));
-        string[] past = isPast[true].Select(words => words[After.Length..]).ToArray() switch
-        {
-            [] => [],
-            [var only] => [After + only],
-            [.. var first, var last] => [$"{After}{string.Join(", ", first)} and {last}"],
-        };
-        return string.Join(", ", isPast[false].Concat(past));
+        return InputText.Describe(item);
     }
 
     private static string NameJudge(ApprovalLine line, TwinDifference? seen) => line.Subject.Split(' ')[0] switch
@@ -165,18 +141,4 @@ internal static class ApprovalWords
         ["exits", var error] => $"{(outcome is "" ? "" : $"{outcome}: ")}the node exits with \"{error}\"",
         _ => outcome is "" || outcome == text ? text : $"{outcome}: {text}",
     };
-
-    private static string DescribeStep(string name)
-    {
-        try
-        {
-            // An item does not name the step whose files are put back.
-            var words = LifeSteps.Find(name).Meaning;
-            return words.EndsWith(" of step", StringComparison.Ordinal) ? $"{words[..^4]}an earlier step" : words;
-        }
-        catch (FormatException)
-        {
-            return name;
-        }
-    }
 }

@@ -29,7 +29,7 @@ internal static class CampaignIdentity
             ["version"] = $"{CampaignFolder.CurrentVersion}",
             ["campaign"] = order.Campaign.Name,
             ["shard"] = $"{order.Shard}",
-            [Runs] = Digest(order.Campaign.Runs, run => run.Command),
+            [Runs] = Digest(order.Campaign.Runs, run => $"{run.Command} {order.Campaign.AcceptsKnown}"),
             [KnownIssues] = Digest(JsonSerializer.SerializeToUtf8Bytes(order.KnownIssues.Issues)),
             [Suite] = string.Join(' ', OneTypePerAssembly.Select(type => type.Module.ModuleVersionId)),
         };

@@ -22,6 +22,7 @@ internal static class CampaignPreview
             ? ""
             : string.Create(CultureInfo.InvariantCulture, $", and at most {deadline.TotalMinutes:0.#} min");
         var stored = isStored ? "; the base's answers are stored" : "";
+        var shard = order.Shard.Count == 1 ? "" : $", shard {order.Shard}";
         var spare = order.Campaign.Runs.Count(run => run.IsSpare);
         var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
             : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"
@@ -30,7 +31,7 @@ internal static class CampaignPreview
         List<string> lines =
         [
             CampaignQuestion.Of(order.Campaign).Text,
-            $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}, about {minutes} min in all{budget}{stored}",
+            $"campaign {order.Campaign.Name}{shard}: {size}, about {minutes} min in all{budget}{stored}",
             .. order.Subjects.Select(subject => $"{subject.Driver}"),
         ];
         if (!order.Added.IsEmpty)

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Lives;
 
@@ -38,9 +39,13 @@ internal sealed record FailedLife(IReadOnlyList<(Life Life, LifeOutcome Outcome)
             .. Life.Describe().Select(step => $"> {step}"),
             "  expected: no violation",
             $"  actual:   {Describe()} ({LifeViolations.Split(Violation!).Kind})",
-            .. Outcome.Evidence.Lines.Select(line => $"  {line}"),
+            .. ListEvidence(),
         ],
     };
+
+    /// <summary>Lists the failed requests and the log lines that bear on the failure, indented.</summary>
+    public IEnumerable<string> ListEvidence() =>
+        ItemText.ShortenEvidence(Outcome.Evidence.Lines).Select(line => $"  {line}");
 
     public ReproResult ToOtherFailure() =>
         ToResult(Verdict.Unknown, "its life has another violation: ") with { IsOtherFailure = true };

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -63,6 +62,6 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
         var record = ShellWords.Join([Executable.Name, "known-issue", "--fixed", ids, .. Project ?? []]);
         return Project is null
             ? $"Next: run init and then {record}, or add --drop-known {ShellWords.Quote(ids)} to your jobs."
-            : $"Next, record it in {ProjectFile.Name}: {record}";
+            : $"Next, record it: {record}";
     }
 }

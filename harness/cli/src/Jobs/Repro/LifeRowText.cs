@@ -51,7 +51,7 @@ internal static class LifeRowText
                 .. Failures.Where(name => outcome[name] is { } text && $"{text}" != LifeOutcome.Runs)
                     .Select(name => $"  {name}: {outcome[name]}"),
                 .. earlier is "" ? [] : (string[])[$"  first seen after step {failed.Life.Describe().Last()}"],
-                .. failed.Outcome.Evidence.Lines.Select(line => $"  {line}"),
+                .. failed.ListEvidence(),
             ],
         };
     }

@@ -33,6 +33,9 @@ internal sealed class RequestRound(
     private bool _hasRaced = true;
     private FailedLife? _unnamed;
 
+    /// <summary>The number of lines up to the end of the first turn of the latest <c>repeat</c>.</summary>
+    private int _firstTurnEnd;
+
     public string Space => space;
 
     /// <summary>Whether another round would not help: a node is lost, or a life cannot reach its subject.</summary>
@@ -56,6 +59,7 @@ internal sealed class RequestRound(
     {
         var (row, reply, step) = (sent.Row, sent.Json, LifeRowText.DescribeStep(sent.Row));
         var outcome = step is null || sent.Lost is not null || ReplyPattern.HasError(reply) ? null : last.Outcome;
+        FoldTurns(step is null ? row.Turn : 1);
         _lines.Add($"> {step ?? RequestRow.Fill(row.Text, space)}");
         if (step is not null && last.Life is { } taken)
         {
@@ -124,6 +128,19 @@ internal sealed class RequestRound(
 
         return DescribeContradiction()
             ?? (_hasRaced ? new(Verdict.Valid, "") : new(Verdict.Unknown, "the requests of a race did not overlap"));
+    }
+
+    /// <summary>Of a <c>repeat</c>, keeps only the lines of the first turn, before this one is added.</summary>
+    private void FoldTurns(int turn)
+    {
+        if (turn <= 2)
+        {
+            _firstTurnEnd = _lines.Count;
+            return;
+        }
+
+        _lines.RemoveRange(_firstTurnEnd, _lines.Count - _firstTurnEnd);
+        _lines.Add($"... {TextLayout.Count(turn - 2, "more turn")} of that row");
     }
 
     /// <summary>Ends a round that cannot go on. What its earlier replies prove still stands.</summary>

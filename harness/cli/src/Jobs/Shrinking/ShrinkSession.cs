@@ -56,7 +56,6 @@ internal static class ShrinkSession
             order.Plan, Moment(order.Cause), left > TimeSpan.Zero ? left : TimeSpan.Zero, signals.Stop);
         PlanFile.Write(result.Plan, order.Smallest);
         output.WriteLine($"\n{order.Smallest}: {PlanSize.Of(result.Plan)}");
-        output.WriteLine(Rate(result));
         if (result.IsCutShort)
         {
             var why = signals.Stop.IsCancellationRequested ? "it was stopped" : "the budget ran out";
@@ -70,8 +69,9 @@ internal static class ShrinkSession
         output.WriteLine($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
             await SaveAsync(order, result, path, output);
-        if (!result.IsReproduced)
-            output.WriteLine("The plan is unconfirmed: no rerun showed the bug. Try a larger --budget.");
+        output.WriteLine(result.IsReproduced
+            ? Rate(result)
+            : $"The plan is unconfirmed: {Rate(result)}. Try a larger --budget.");
         return result.IsReproduced || hasRequests ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
@@ -95,7 +95,8 @@ internal static class ShrinkSession
         var description = $"Regression test: {order.Cause.What} ({order.Cause.Signature ?? order.Cause.Mechanism}); {Rate(result)}.";
         await File.WriteAllTextAsync(path, ScenarioExport.Format(result.Plan, description));
         string[] defect = result.Plan.Settings.Defect is { } planted ? ["--defect", planted] : [];
-        var command = ShellWords.Join([Executable.Name, "scenario", path, .. ReplayCommand.Options(order.Subject.Node), .. defect]);
+        var command = ShellWords.Join(
+            [Executable.Name, "scenario", path, .. ReplayCommand.BuildOptions(order.Subject.Node), .. defect]);
         output.WriteLine($"saved as a scenario: {command}");
     }
 

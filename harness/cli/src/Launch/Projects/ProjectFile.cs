@@ -37,7 +37,7 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
     /// <exception cref="MalformedInputException">A key or a value is wrong; the message has its line.</exception>
     public static ProjectFile Read(string path)
     {
-        var text = ProjectConflict.Resolve(ReadText(path));
+        var text = ReadText(path);
         var file = new ProjectFile(Path.GetFullPath(path), []);
         if (ConfigFile.Parse(text, path) is not JsonObject fields)
             throw new MalformedInputException(path, 1, """write an object, such as {"node-binary": "elastickv"}.""");
@@ -59,7 +59,7 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
 
         return entries.FindAll(entry => entry.Key.Name is "node-binary" or "image") is [_, var second]
             ? throw new MalformedInputException(path, second.Line, "keep only one of \"node-binary\" and \"image\".")
-            : file with { Entries = [.. entries] };
+            : file with { Entries = file.AddFixedBugs(entries) };
     }
 
     private static string? FindAbove(string start, string name, Predicate<string> exists)
@@ -112,6 +112,16 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
         var longer = names.Find(known => name.Length > 3 && known.Contains(name, StringComparison.OrdinalIgnoreCase));
         return NameHint.Suggest(name, names, maxEdits: 4)
             ?? (longer is null ? $"use one of {string.Join(", ", names)}." : $"did you mean {longer}?");
+    }
+
+    /// <summary>Adds the ids of the <see cref="FixedBugFolder"/> to the key <c>drop-known</c>.</summary>
+    private ImmutableArray<ProjectEntry> AddFixedBugs(List<ProjectEntry> entries)
+    {
+        if (new FixedBugFolder(Folder).ListIds() is not [_, ..] ids)
+            return [.. entries];
+        var key = ProjectKey.All.Single(one => one.Name == ProjectKey.DropKnown);
+        var own = entries.Find(entry => entry.Key == key) ?? new(key, Line: 1, []);
+        return [.. entries.Where(entry => entry != own), own with { Values = [.. own.Values, .. ids] }];
     }
 
     private ImmutableArray<string> ReadValues(ProjectKey key, JsonNode value)

@@ -27,9 +27,6 @@ internal static class ProjectTemplates
           "known-issues": ["{{KnownIssueFile.Shipped}}", "{{KnownIssueFile.Name}}"],
           "accept-known": true,
 
-          // Known bugs that you have fixed. Campaigns fail if one comes back. `known-issue --fixed ID` adds one.
-          "drop-known": [],
-
           // New log entries, rows, files, flags and calls of your build. `formats --add-to` creates this list.
           "formats": "{{FormatsFile}}",
 

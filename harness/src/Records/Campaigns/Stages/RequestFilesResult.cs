@@ -15,7 +15,7 @@ internal sealed record RequestFilesResult(ImmutableArray<string> Paths) : IStage
         if (Paths.FirstOrDefault(one => Path.GetFileName(one) == CauseRequests.NameFile(cause)) is not { } path)
             return null;
         var options = result.Campaign.Tested.Subjects.Take(1)
-            .SelectMany(node => ReplayCommand.Options(node with { Previous = null, KnownIssues = null }));
+            .SelectMany(node => ReplayCommand.BuildOptions(node with { Previous = null }));
         return (path, ShellWords.Join([OwnCommand.Name, "repro", path, .. options]));
     }
 

@@ -53,6 +53,21 @@ internal sealed class CampaignReportTests
         Does.Match(@"^VALID: 1 run \(1 valid\)\.\n\nNot seen in any run\n  A collection of old versions.*\n\z"));
 
     [Test]
+    public void A_passing_campaign_counts_the_runs_that_had_no_idle_time()
+    {
+        var campaign = new Campaign("pull-request", IsComplete: false, [Good])
+        {
+            Skipped = [new(Left, new(UntestedReason.LeftOut, "left", "no time"))],
+            Unsupported = [new(UntestedReason.LeftOut, "new flags and calls", "a, b")],
+        };
+
+        var screen = CampaignConclusion.Of(new(campaign, [CampaignSample.Outcome(Good, Verdict.Valid)]), "folder");
+
+        Assert.That(screen, Does.Contain("Left out: 1 run for lack of idle time, 1 item on purpose."));
+        Assert.That(screen, Does.EndWith("VALID: 1 run (1 valid); 1 more left out for lack of time.\n"));
+    }
+
+    [Test]
     public void The_conclusion_has_at_most_30_lines_and_the_verdict_last([Values(1, 6, 9, 40)] int causes)
     {
         var runs = Enumerable.Range(0, 60).Select(number => CampaignSample.Run($"s{number}")).ToList();
