@@ -26,8 +26,7 @@ internal sealed partial class LifeEvidence
     ];
 
     /// <summary>The failed requests, each with its error. They outlast a time-out or an exit.</summary>
-    public IEnumerable<string> Failures =>
-        _failures.Concat(_logs.Where(line => !line.StartsWith(OfLog, StringComparison.Ordinal)));
+    public IEnumerable<string> Failures => _failures.Concat(_logs.Where(line => !IsOfLog(line)));
 
     /// <inheritdoc cref="LifeState.ChangedCode"/>
     public ImmutableSortedSet<string> ChangedCode { get; set; } = [];
@@ -42,6 +41,8 @@ internal sealed partial class LifeEvidence
         RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Singleline,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex KeyLike { get; }
+
+    public static bool IsOfLog(string line) => line.StartsWith(OfLog, StringComparison.Ordinal);
 
     public void AddFailure(string subject, string error) => AddProof(subject, Hide(error));
 

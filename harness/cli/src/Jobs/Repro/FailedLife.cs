@@ -44,8 +44,14 @@ internal sealed record FailedLife(IReadOnlyList<(Life Life, LifeOutcome Outcome)
     };
 
     /// <summary>Lists the failed requests and the log lines that bear on the failure, indented.</summary>
-    public IEnumerable<string> ListEvidence() =>
-        ItemText.ShortenEvidence(Outcome.Evidence.Lines).Select(line => $"  {line}");
+    public IEnumerable<string> ListEvidence()
+    {
+        // A node that runs logs nothing about what its disk exposes.
+        var isOnDisk = !Outcome.HasExit && Violation is not null
+            && LifeViolations.HarmOf(Violation) == Harm.ExposesData;
+        var lines = Outcome.Evidence.Lines.RemoveAll(line => isOnDisk && LifeEvidence.IsOfLog(line));
+        return ItemText.ShortenEvidence(lines).Select(line => $"  {line}");
+    }
 
     public ReproResult ToOtherFailure() =>
         ToResult(Verdict.Unknown, "its life has another violation: ") with { IsOtherFailure = true };
