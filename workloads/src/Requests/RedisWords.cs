@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -27,7 +28,8 @@ internal static partial class RedisWords
     /// <summary>Escapes bytes so that they parse the same inside and outside double quotes.</summary>
     public static string Embed(byte[] bytes) => bytes is []
         ? "\"\""
-        : string.Concat(bytes.Select(one => (char)one is ' ' or '\'' ? $"\\x{one:x2}" : Escape((char)one)));
+        : string.Concat(
+            bytes.Select(one => (char)one is ' ' or '\'' ? $"\\x{one:x2}" : RedisQuoting.Escape((char)one)));
 
     /// <exception cref="FormatException">A quote or an escape is incomplete.</exception>
     public static List<string> Split(string line)
@@ -58,10 +60,7 @@ internal static partial class RedisWords
             : words.ConvertAll(one => one.ToString());
     }
 
-    public static string Quote(string word) =>
-        word.Length > 0 && word.All(letter => letter is > ' ' and <= '~' and not ('"' or '\'' or '\\'))
-            ? word
-            : $"\"{string.Concat(word.Select(Escape))}\"";
+    public static string Quote(string word) => RedisQuoting.Quote(word);
 
     public static List<string> List(Request request) => [request.Operation, .. Split(request.Arguments)];
 
@@ -89,9 +88,6 @@ internal static partial class RedisWords
     }
 
     private static string EscapeQuote(char letter) => letter is '"' or '\\' ? $"\\{letter}" : $"{letter}";
-
-    private static string Escape(char letter) =>
-        letter is < ' ' or > '~' ? $"\\x{(int)letter:x2}" : EscapeQuote(letter);
 
     private static char ReadEscape(string text, ref int at)
     {

@@ -60,8 +60,10 @@ internal static class MergeCommand
             own.Add(new JournalRecord.Carried(earlier?.Open ?? OpenRuns.None));
             var journals = ShardSearch.ReadShards(
                 parsed.GetRequiredValue(paths), own, new([.. promises], [.. sources], [.. newer]), faults);
+            var path = parsed.GetRequiredValue(target);
+            journals = journals.ConvertAll(journal => RunLocator.RelocateRuns(journal, path));
             var result = Ledger.Decide(journals) with { Baseline = earlier };
-            var folder = CreateFolder(parsed.GetRequiredValue(target));
+            var folder = CreateFolder(path);
             Keep(journals, folder.Root);
             result = result with { Stages = [.. result.Stages.Select(stage => stage.CopyFiles(folder.Root))] };
             return await CampaignReports.WriteAsync(result, folder, parsed.InvocationConfiguration.Output);

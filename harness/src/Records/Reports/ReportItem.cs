@@ -13,6 +13,8 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     /// <summary>The label of a change that fails only because nobody has approved it.</summary>
     public const string Review = "review";
 
+    public const string NoApproval = "This failure cannot be approved.";
+
     public string? Id { get; init; }
 
     public Urgency Urgency { get; init; } = Urgency.Reply;
@@ -53,6 +55,9 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
 
     /// <summary>How to accept the failure, and the line to copy for that.</summary>
     public (string Advice, string Text)? Remedy { get; init; }
+
+    /// <summary>A sentence for the pages on whether <c>approve</c> can accept the failure.</summary>
+    public string? Approval { get; init; }
 
     /// <summary>What to do if this is the worst item of its report.</summary>
     public Advice? Next { get; init; }

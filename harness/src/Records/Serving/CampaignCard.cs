@@ -16,6 +16,9 @@ internal sealed record CampaignCard(string Id, string Name, string Shard, DateTi
     [JsonInclude]
     internal CampaignCardResult? Result { get; init; }
 
+    /// <summary>Says which of the campaign's files cannot be read; null if all can.</summary>
+    public string? Damage { get; init; }
+
     /// <summary>One run in a campaign's web UI entry.</summary>
     /// <param name="Name">Scenario, workload, driver and seed.</param>
     /// <param name="Seconds">How long it took, with its verdict.</param>

@@ -33,19 +33,39 @@ internal static class CampaignCards
         var started = stored.GetValueOrDefault("started") is { ValueKind: JsonValueKind.String } text
             && text.TryGetDateTimeOffset(out var time)
                 ? time
-                : folder.TimeInName ?? new DateTimeOffset(Directory.GetLastWriteTimeUtc(campaign.Root));
+                : folder.TimeInName ?? SubjectFile.Read(campaign).Started
+                    ?? new DateTimeOffset(Directory.GetLastWriteTimeUtc(campaign.Root));
         var decided = ListDecided(stored.GetValueOrDefault("runs"), verdicts);
         var outcomes = decided.ToLookup(run => run.Label, run => run.Run.Outcome, StringComparer.Ordinal);
-        var runs = isMerge
+        var entries = ReadEntries(campaign);
+        var runs = isMerge || entries is null
             ? decided.Select(run => run.Run)
-            : JournalFile.Read<CampaignEntry>(campaign.RunList).Select(entry => Run(entry, verdicts, outcomes));
+            : entries.Select(entry => Run(entry, verdicts, outcomes));
+        var damaged = entries is null ? campaign.RunList
+            : File.Exists(campaign.Verdict) && !stored.ContainsKey("runs") ? campaign.Verdict
+            : null;
         var name = isMerge ? Text(stored, "campaign") : Text(order, "campaign");
         return new CampaignCard(
             folder.Label, name is "" ? folder.Label : name, Text(order, "shard"), started, isMerge || campaign.IsOver,
             [.. runs])
         {
             Result = ReadResult(campaign, stored),
+            Damage = damaged is null ? null : $"{damaged} is damaged: copy it again, or repeat the campaign.",
         };
+    }
+
+    /// <summary>Reads the runs that a campaign has ended, or returns null if their list is damaged.</summary>
+    private static IReadOnlyList<CampaignEntry>? ReadEntries(CampaignFolder campaign)
+    {
+        try
+        {
+            var entries = JournalFile.Read<CampaignEntry>(campaign.RunList);
+            return entries.All(entry => entry is { Id: not null }) ? entries : null;
+        }
+        catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
+        {
+            return null;
+        }
     }
 
     /// <summary>
@@ -64,7 +84,8 @@ internal static class CampaignCards
                     : File.ReadLines(campaign.Summary).FirstOrDefault(""),
                 Text(stored, "advice"),
                 SubjectFile.Read(campaign).Build,
-                [.. reports.Where(name => File.Exists(Path.Combine(campaign.Root, name)))]);
+                [.. reports.Where(name => File.Exists(Path.Combine(campaign.Root, name)))],
+                ReportNotice.Find(campaign.Root));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Text;
 using System.Text.Json;
-using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -62,7 +60,7 @@ internal sealed class RunCards(RunStore store)
 
         // Only these can make the outcome differ from the verdict, and it takes the whole file to tell.
         var mayPass = causes.Any(cause => cause.KnownIssue is not null) || ComparisonFile.Exists(run);
-        var subject = ReadSubject(run);
+        var subject = RunSubject.In(run.ReadFirstEvents());
         return new RunCard
         {
             Id = run.Label,
@@ -84,24 +82,6 @@ internal sealed class RunCards(RunStore store)
             ],
             Outcome = mayPass ? ReadOutcome(run, [])?.Verdict : null,
         };
-    }
-
-    /// <summary>
-    /// Reads the tested build from the first timeline events, where it is recorded before any node starts.
-    /// </summary>
-    private static RunSubject? ReadSubject(RunFolder run)
-    {
-        const int FirstEvents = 5;
-        try
-        {
-            var lines = File.Exists(run.Timeline) ? File.ReadLines(run.Timeline).Take(FirstEvents) : [];
-            using var head = new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => $"{line}\n"))));
-            return RunSubject.In(TimelineReader.Read(head, run.Timeline));
-        }
-        catch (Exception e) when (e is MalformedInputException or IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
     }
 
     private static CardCause Cause(JsonElement cause)

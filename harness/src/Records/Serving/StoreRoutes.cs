@@ -37,13 +37,27 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         application.MapGet("/runs/{**path}", Send);
     }
 
-    private IResult Send(string? path) => _files.Find(path ?? "") switch
+    private IResult Send(string? path)
     {
-        FileInfo page when CampaignLinks.IsPage(path!) =>
-            Results.Text(CampaignLinks.RemoveDead(File.ReadAllText(page.FullName), path!, _files), FileKind.Of(path!)),
-        FileInfo file => Results.File(file.FullName, FileKind.Of(path!), enableRangeProcessing: true),
-        _ => Results.NotFound(),
-    };
+        var (found, kind) = (_files.Find(path ??= "") as FileInfo, FileKind.Of(path));
+        var isCampaignPage = found is not null && CampaignLinks.IsPage(path);
+        var notice = FindNotice(path, found is not null);
+        if (notice is null && !isCampaignPage)
+            return found is null ? Results.NotFound() : Results.File(found.FullName, kind, enableRangeProcessing: true);
+        var text = found is null ? null : File.ReadAllText(found.FullName);
+        if (isCampaignPage)
+            text = CampaignLinks.RemoveDead(text!, path, _files);
+        var isPage = path.EndsWith(".html", StringComparison.Ordinal);
+        return Results.Text((isPage ? notice?.AddToPage(text) : notice?.AddToText(text ?? "")) ?? text, kind);
+    }
+
+    /// <summary>Returns the notice for a report. A run's missing one gets it too, since pages link to it.</summary>
+    private ReportNotice? FindNotice(string path, bool exists) =>
+        path.Split('/') is [var name, var time, "report.html" or "promises.html" or "summary.txt"]
+        && _files.Find($"{name}/{time}") is DirectoryInfo { FullName: var root }
+        && (exists || File.Exists(new RunFolder(root).Plan))
+            ? ReportNotice.Find(root)
+            : null;
 
     /// <summary>
     /// Returns the archive's trends. Errors are returned as a message for the page, which works without an archive.

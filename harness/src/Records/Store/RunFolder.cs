@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Json;
@@ -15,8 +17,11 @@ internal sealed record RunFolder(string Root)
     /// <summary>The run's <c>NAME/TIME</c> path in the store, with symlinks such as <c>latest</c> resolved.</summary>
     public string Label => string.Join('/', Target.Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries).TakeLast(2));
 
-    /// <summary>The run's start time, from its folder name or else the plan's modification time.</summary>
-    public DateTimeOffset Started => TimeInName ?? new DateTimeOffset(File.GetLastWriteTimeUtc(Plan));
+    /// <summary>The run's start time: from its folder's name, its timeline, or else the date of its plan.</summary>
+    public DateTimeOffset Started => TimeInName
+        ?? (ReadFirstEvents().FirstOrDefault(entry => entry.Data is TimeOfDay) is { Data: TimeOfDay clock } made
+            ? clock.Utc.AddTicks(-made.Time / TimeSpan.NanosecondsPerTick)
+            : new DateTimeOffset(File.GetLastWriteTimeUtc(Plan)));
 
     /// <summary>The start time in the folder's name; null if the folder was renamed.</summary>
     internal DateTimeOffset? TimeInName => DateTimeOffset.TryParseExact(
@@ -68,6 +73,22 @@ internal sealed record RunFolder(string Root)
 
     /// <summary>Returns the path of a scenario step's log or input file.</summary>
     internal string StepFile(string id, string extension) => Path.Combine(Root, "steps", $"{id}.{extension}");
+
+    /// <summary>Reads the notes that precede the start of the nodes; none if the timeline cannot be read.</summary>
+    internal ImmutableArray<RunEvent> ReadFirstEvents()
+    {
+        const int Count = 10;
+        try
+        {
+            var lines = File.Exists(Timeline) ? File.ReadLines(Timeline).Take(Count) : [];
+            using var head = new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => $"{line}\n"))));
+            return TimelineReader.Read(head, Timeline);
+        }
+        catch (Exception e) when (e is MalformedInputException or IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
 
     /// <summary>
     /// Reads the tested build from the timeline. Returns null if that is missing, corrupt or does not record it.

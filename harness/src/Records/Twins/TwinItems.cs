@@ -79,8 +79,19 @@ internal sealed class TwinItems(TwinReport report, RunSubject? node = null)
                 ? ShellWords.Join(["elastickv-jepsen", "repro", file, .. options])
                 : null,
             Remedy = report.FindRemedy(difference),
+            Approval = fails && report.Baseline != TwinReport.Clear ? DescribeApproval(difference) : null,
         };
     }
+
+    private string DescribeApproval(TwinDifference difference) => difference switch
+    {
+        { Approval: null } => ReportItem.NoApproval,
+        { Line: null } => "If this change is intended, it can be approved. An earlier release wrote this result, so "
+            + "compare again first.",
+        { Line.Option: var option } => "If this change is intended, it can be approved"
+            + (option is null ? "" : $" with {option}")
+            + (report.FindHarm() is null ? "." : ", once the failures that cannot be approved are fixed."),
+    };
 
     private Contrast Compare(TwinDifference difference)
     {

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Store;
@@ -13,6 +15,18 @@ internal sealed class RunStoreTests : IDisposable
     public RunStoreTests() => _store = new RunStore(_folder.At("store"));
 
     public void Dispose() => _folder.Dispose();
+
+    [Test]
+    public void A_copy_of_a_run_under_another_name_keeps_its_start()
+    {
+        var copy = new RunFolder(Directory.CreateDirectory(_folder.At("store", "copies", "mine")).FullName);
+        File.WriteAllText(copy.Plan, "{}");
+        var clock = new TimeOfDay(Now.AddSeconds(2));
+        using (var timeline = TimelineWriter.Create(copy.Timeline))
+            timeline.Append(RunEvent.Of(2_000_000_000, RunEventKind.Note, RunNote.ClusterMade, [], clock));
+
+        Assert.That(copy.Started, Is.EqualTo(Now));
+    }
 
     [Test]
     public void A_run_has_a_folder_named_after_it_and_its_time()

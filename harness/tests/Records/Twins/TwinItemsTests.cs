@@ -116,6 +116,23 @@ internal sealed class TwinItemsTests
     }
 
     [Test]
+    public void Each_failure_of_a_pull_request_says_whether_it_can_be_approved()
+    {
+        using var folder = new TestFolder();
+        var old = Get with { Cause = "s3: GET differs", Wrong = null, Approval = "27e156ee46e4 s3: GET differs" };
+        Report(Set, Get with { Approval = null }, old).Write(folder.Path);
+        var run = CampaignSample.Run("random");
+        var outcome = CampaignSample.Outcome(run, Verdict.Invalid);
+        var result = new CampaignResult(new("pull-request", false, [run]), [outcome]).WithStagesOf(folder.Path);
+
+        string[] reports = [CampaignPage.Format(result), MarkdownSummary.Of(result)];
+
+        Assert.That(reports.Select(text => text.Split(ReportItem.NoApproval).Length - 1), Is.All.EqualTo(2));
+        Assert.That(reports, Has.All.Contains("it can be approved, once the"));
+        Assert.That(reports, Has.All.Contains("compare again first"));
+    }
+
+    [Test]
     public void Failures_of_another_kind_are_never_hidden_as_symptoms()
     {
         TwinReport[] reports =

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
-using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
@@ -60,8 +59,7 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     /// <summary>The command's key arguments. For an unknown command, all arguments.</summary>
     public ImmutableArray<string> Keys => HasWrongArity ? [] : words[_spec?.Keys ?? 1..];
 
-    public override string ToString() => CallText.Shorten(PrintableText.Of(string.Join(
-        ' ', words.Select(word => word.Length == 0 || word.Contains(' ', StringComparison.Ordinal) ? $"\"{word}\"" : word))));
+    public override string ToString() => CallText.Shorten(RedisQuoting.Format(words));
 
     /// <summary>
     /// Runs a command that the model supports. Expired keys must already be removed from <c>view</c>.

@@ -39,6 +39,12 @@ internal sealed class PartialStoreTests : StorePageTests
         await File.WriteAllTextAsync(
             $"{campaign}/promises.html",
             $"""<a href="../../gone/1/report.html">gone</a> <a href="../../{_runs[0]}/plan.json">kept</a>""");
+        foreach (var (name, verdict) in new[] { ("green", """{"verdict": "valid", "runs": []}"""), ("cut", "{") })
+        {
+            var newer = Directory.CreateDirectory(Folder.At("campaigns", name)).FullName;
+            await File.WriteAllTextAsync($"{newer}/verdict.json", verdict);
+            await File.WriteAllTextAsync($"{newer}/summary.txt", name);
+        }
     }
 
     [Test]
@@ -86,15 +92,17 @@ internal sealed class PartialStoreTests : StorePageTests
     }
 
     [Test]
-    public async Task A_campaign_without_its_runs_has_their_verdicts_its_date_and_no_dead_link()
+    public async Task A_failed_campaign_comes_first_with_the_verdicts_of_its_absent_runs_and_no_dead_link()
     {
         await OpenAsync("view=campaigns");
 
+        await Assertions.Expect(Page.Locator("#campaigns summary .verdict"))
+            .ToHaveTextAsync(["Invalid", "Damaged", "Valid"]);
         await Assertions.Expect(Page.Locator("#campaigns .mark.invalid")).ToBeDisabledAsync();
         Assert.That(await Page.InnerTextAsync("#campaigns"), Does.Contain("Jul 2026"));
-        Assert.That(await ReadColorAsync("#campaigns .mark"), Is.EqualTo(await ReadColorAsync(".conclusion .invalid")));
+        Assert.That(await ReadColorAsync("#campaigns .mark"), Is.EqualTo(await ReadColorAsync("summary .invalid")));
         await Page.GotoAsync($"{Address}runs/campaigns/renamed/promises.html");
-        Assert.That(await Page.InnerTextAsync("body"), Is.EqualTo("gone kept"));
+        Assert.That(await Page.InnerTextAsync("body"), Does.StartWith("An earlier release").And.EndWith("gone kept"));
         Assert.That(await Page.Locator("a").AllInnerTextsAsync(), Is.EqualTo(["kept"]));
 
         Task<string> ReadColorAsync(string selector) =>

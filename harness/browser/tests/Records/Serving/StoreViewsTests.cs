@@ -48,6 +48,7 @@ internal sealed class StoreViewsTests : StorePageTests
             await Page.InnerTextAsync("#campaigns"),
             Does.Contain("INVALID: 2 runs").And.Not.Contain("3 runs").And.Not.Contain("unfinished"));
         Assert.That(await Page.GetAttributeAsync(".mark.untested", "title"), Does.StartWith("Not tested: b"));
+        await Page.ClickAsync("#campaigns summary");
         await Page.ClickAsync("#campaigns .mark.invalid");
         await Assertions.Expect(Page.Locator("#details .top p")).ToHaveTextAsync(_runs[0].Label);
     }

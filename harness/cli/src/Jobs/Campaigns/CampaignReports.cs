@@ -23,7 +23,7 @@ internal static class CampaignReports
             result = result with { CodeCoverage = [merged.Describe()] };
         }
 
-        var markdown = MarkdownSummary.Of(result);
+        var markdown = MarkdownSummary.Of(result, folder.Root);
         await File.WriteAllTextAsync(folder.Summary, CampaignSummary.Of(result));
         await File.WriteAllTextAsync(folder.Markdown, markdown);
         await File.WriteAllTextAsync(

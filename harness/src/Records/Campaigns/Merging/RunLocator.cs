@@ -12,14 +12,11 @@ internal static class RunLocator
     /// <summary>Points a journal's records at the runs and files that are now around it.</summary>
     public static StoredJournal Relocate(StoredJournal journal)
     {
-        var (root, folder) = (journal.Folder, new CampaignFolder(journal.Folder, IsResumed: true));
-        return new(root, [.. journal.Records.Select(Move).OfType<JournalRecord>()]);
+        var root = journal.Folder;
+        return new(root, [.. RelocateRuns(journal, root).Records.Select(Move).OfType<JournalRecord>()]);
 
         JournalRecord? Move(JournalRecord record) => record switch
         {
-            JournalRecord.RunBegan run => run with { Folder = Locate(folder, run.Folder) },
-            JournalRecord.RunEnded { Entry.Folder: { } recorded } run =>
-                run with { Entry = run.Entry with { Folder = Locate(folder, recorded) } },
             JournalRecord.Answered one => one with
             {
                 Report = one.Report with { Folder = one.IsLives ? Path.Combine(root, LivesResult.Name) : root },
@@ -27,6 +24,21 @@ internal static class RunLocator
             JournalRecord.Sorted one => new JournalRecord.Sorted(one.Result with { Folder = root }),
             JournalRecord.Shrunk one => Path.Combine(root, CauseRequests.Folder, Path.GetFileName(one.Path)) is var path
                 && File.Exists(path) ? new JournalRecord.Shrunk(path) : null,
+            _ => record,
+        };
+    }
+
+    /// <summary>Points a journal's records at those of its runs that are in the store of a campaign's folder.</summary>
+    public static StoredJournal RelocateRuns(StoredJournal journal, string root)
+    {
+        var folder = new CampaignFolder(root, IsResumed: true);
+        return new(journal.Folder, [.. journal.Records.Select(Move)]);
+
+        JournalRecord Move(JournalRecord record) => record switch
+        {
+            JournalRecord.RunBegan run => run with { Folder = Locate(folder, run.Folder) },
+            JournalRecord.RunEnded { Entry.Folder: { } recorded } run =>
+                run with { Entry = run.Entry with { Folder = Locate(folder, recorded) } },
             _ => record,
         };
     }

@@ -56,7 +56,7 @@ internal static class CampaignPage
         using var style = new StreamReader(typeof(CampaignPage).Assembly.GetManifestResourceStream("campaign.css")!);
         return $"""
             <!doctype html>
-            <html lang="en"><head><meta charset="utf-8">
+            <html lang="en"><head><meta charset="utf-8">{PageGenerator.Tag}
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
             <title>{Escape(title)}</title>

@@ -26,6 +26,7 @@ internal static class ItemHtml
         + (item.Contrast is null ? "" : Format(item.Contrast))
         + (item.Contrast?.Whole is { } whole ? Fold("The whole message", Block("whole", [whole])) : "")
         + Element("p", "meaning", item.Meaning)
+        + Element("p", "meaning", item.Approval)
         + Block("evidence", [.. item.Evidence.Where(line => !ItemText.IsRoutine(line))])
         + (item.Evidence.Any(ItemText.IsRoutine)
             ? Fold("Routine log lines", Block("evidence", [.. item.Evidence.Where(ItemText.IsRoutine)]))

@@ -11,9 +11,10 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <summary>A campaign as Markdown, for the page of a CI job, in the order of its <c>report.html</c>.</summary>
 internal static class MarkdownSummary
 {
-    public static string Of(CampaignResult result)
+    /// <param name="folder">Where the summary will be; null if that is not known.</param>
+    public static string Of(CampaignResult result, string? folder = null)
     {
-        var document = new CampaignDocument(result);
+        var document = new CampaignDocument(result, folder);
         string[] release = !document.IsAboutRelease ? [] :
         [
             Format(document.Harms),
@@ -58,7 +59,8 @@ internal static class MarkdownSummary
     {
         if (item is { Contrast: not null } or { Steps.IsEmpty: false })
             return FormatFailure(item);
-        var lines = item.Notes.Prepend(item.Meaning).Prepend(item.Text).OfType<string>().Select(Escape);
+        var lines = item.Notes.Prepend(item.Meaning).Prepend(item.Text).Append(item.Approval).OfType<string>()
+            .Select(Escape);
         var text = (item.Label.Length == 0 ? "" : $"**{Escape(item.Label)}:** ")
             + string.Join("<br>", lines)
             + (item.Link is null ? "" : $" <{item.Link}>");
@@ -71,6 +73,7 @@ internal static class MarkdownSummary
         [
             $"**{Escape(item.Label)}:** {Escape(item.Text)}",
             Block(ItemText.ListProof(item with { Symptoms = [] }, isWhole: false)),
+            item.Approval is null ? null : Escape(item.Approval),
             item.Command is null ? null : $"    {PrintableText.Of(item.Command)}",
             item.Symptoms.IsEmpty ? null : Fold(item.SymptomsTitle, Block(item.Symptoms.Select(one => one.Text))),
             .. item.ListRemedies().Select(remedy => $"{Escape(remedy.Advice)}:\n\n{Block(remedy.Lines)}"),

@@ -33,8 +33,7 @@ internal sealed class CallColumns
             _function[place] = Functions.NumberOf(call.Function);
             _outcome[place] = (uint)call.Outcome;
             _node[place] = Nodes.NumberOf(call.Node);
-            _value[place] = Values.NumberOf(
-                call.Value.IsNil ? null : call.Value.ToString(), calls.IsNamed(call) ? LongestProof : null);
+            _value[place] = Values.NumberOf(Format(call.Value), calls.IsNamed(call) ? LongestProof : null);
             _error[place] = Errors.NumberOf(ErrorOf(history, call));
             _invocation[place] = ClampToUInt32(call.InvokeIndex - index);
             _completion[place] = call.CompleteIndex < 0 ? 0 : ClampToUInt32(call.CompleteIndex - call.InvokeIndex);
@@ -57,6 +56,10 @@ internal sealed class CallColumns
         foreach (var column in (ReadOnlySpan<uint[]>)[_invokedAfter, _lasted, _process, _key, _function, _outcome, _node, _value, _error, _invocation, _completion])
             PackedColumn.Write(stream, column);
     }
+
+    /// <summary>A list's strings get quotes where they need them, so that an empty argument stays visible.</summary>
+    private static string? Format(OperationValue value) =>
+        value.IsNil ? null : value.Count > 0 && value.Numbers.IsEmpty ? CallText.InFull(value) : value.ToString();
 
     private static uint ClampToUInt32(long number) => (uint)Math.Clamp(number, 0, uint.MaxValue);
 

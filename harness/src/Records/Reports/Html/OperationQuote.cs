@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -6,10 +9,11 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 /// <summary>The request that a checker found wrong, with its reply, as a report shows it.</summary>
 /// <param name="Number">Its place in the operation, from 1.</param>
 /// <param name="Count">The number of requests in the operation.</param>
+/// <param name="Request">All of it: a line for <c>redis-cli</c>, or the name of an API call and its JSON.</param>
 /// <param name="Expected">The correct reply, if the finding's message has only a part of it.</param>
 internal sealed record OperationQuote(int Number, int Count, string Request, string Reply, string? Expected)
 {
-    private const int MaxRequest = 400, MaxReply = 10_000;
+    private const int MaxReply = 10_000;
 
     /// <summary>The index of its operation in the report's list.</summary>
     public int Call { get; init; }
@@ -20,8 +24,14 @@ internal sealed record OperationQuote(int Number, int Count, string Request, str
             ? new(
                 wrong.Position + 1,
                 steps.Length,
-                TextLayout.Clip(string.Join(' ', words[..^1]), MaxRequest),
+                Format(words[..^1]),
                 TextLayout.Shorten(CallText.InFull(reply), MaxReply),
                 wrong.Expected)
             : null;
+
+    /// <summary>The suite sends Redis commands in capitals, whereas an API call has a name such as PutItem.</summary>
+    private static string Format(ImmutableArray<OperationValue> words) =>
+        words is [{ Text: { } name }, { Text: ['{', ..] json }] && name.Any(char.IsLower)
+            ? PrintableText.Of($"{name} {json}")
+            : RedisQuoting.Format(words.Select(word => word.ToString()));
 }

@@ -12,6 +12,7 @@ internal static class PageTemplate
     private static readonly Assembly Home = typeof(PageTemplate).Assembly;
 
     public static string Read() => Part("page.html")
+        .Replace("<!--generator-->", PageGenerator.Tag, StringComparison.Ordinal)
         .Replace("/*style*/", string.Concat(Names(".css").Select(Part)), StringComparison.Ordinal)
         .Replace("/*script*/", ScriptBundler.Of(Entry, Part), StringComparison.Ordinal);
 

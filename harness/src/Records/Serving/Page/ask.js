@@ -17,8 +17,14 @@ export async function ask(path) {
 /** What is shown in place of something that could not be read. */
 export const failure = error => element("p", { class: "empty", role: "alert" }, error.message);
 
+/**
+ * A path of the store as a part of an address.
+ * @param {string} path
+ */
+export const escaped = path => path.split("/").map(encodeURIComponent).join("/");
+
 /** The address of a file of a run. */
-export const fileOf = (run, path) => `/runs/${run}/${path.split("/").map(encodeURIComponent).join("/")}`;
+export const fileOf = (run, path) => `/runs/${escaped(`${run}/${path}`)}`;
 
 /**
  * The address of a cause's first finding in its run's report.

@@ -1,4 +1,4 @@
-import { ask, proofOf } from "./ask.js";
+import { ask, escaped, proofOf } from "./ask.js";
 import { element } from "./element.js";
 import { facts, plural, short, verdictName } from "./text.js";
 
@@ -11,7 +11,7 @@ const Facts = ["defect", "workload", "nodes", "concurrency", "rate", "time-limit
 /** Two runs beside each other; what differs is marked. */
 export async function comparison(one, other, closeButton) {
   const runs = [one, other];
-  const [speeds, others] = await Promise.all(runs.map(run => ask(`/api/speeds/${run.id}`)));
+  const [speeds, others] = await Promise.all(runs.map(run => ask(`/api/speeds/${escaped(run.id)}`)));
   const causes = pairs(...runs.map(causesOf), "identity").map(([, ...both]) => both)
     .toSorted((first, second) => rank(first) - rank(second));
   const [left, right] = runs.map(run => ({ build: run.subject.node ?? run.card?.build, ...facts(run.plan, run.card) }));
@@ -65,15 +65,23 @@ const settingsOf = ({ plan, subject }) => ({
   ...subject.variables?.length > 0 && { "node-env": subject.variables },
 });
 
+/** The most characters of a setting that are shown without a click. */
+const Longest = 120;
+
 /** One row for each setting that differs. Of a list of records, it shows only those that the other run lacks. */
 function settingRows(one, other) {
   const text = value => typeof value === "object" ? JSON.stringify(value) : String(value);
-  const cell = (value, rival) => [value ?? []].flat()
-    .filter(item => typeof item !== "object" || ![rival].flat().map(text).includes(text(item)))
-    .map(text).join(" ") || "–";
+  const cell = (value, rival) => {
+    const own = [value ?? []].flat()
+      .filter(item => typeof item !== "object" || ![rival].flat().map(text).includes(text(item)));
+    const whole = own.map(text).join(" "), issues = new Set(own.map(item => item?.issue).filter(Boolean));
+    const title = issues.size > 0 ? `for ${[...issues].join(", ")}` : `${whole.slice(0, Longest)}…`;
+    return whole.length > Longest ? element("details", null, element("summary", null, title), whole) : whole || "–";
+  };
   return Object.keys({ ...one, ...other })
     .filter(name => !Facts.includes(name) && text(one[name]) !== text(other[name]))
-    .map(name => row(name, cell(one[name], other[name]), cell(other[name], one[name])));
+    .map(name => element("tr", { class: "differs" }, element("th", null, name),
+      element("td", null, cell(one[name], other[name])), element("td", null, cell(other[name], one[name]))));
 }
 
 const named = speed => ({ ...speed, name: `${speed.phase} ${speed.function}` });

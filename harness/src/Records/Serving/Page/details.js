@@ -1,4 +1,4 @@
-import { ask, failure, fileOf, proofOf } from "./ask.js";
+import { ask, escaped, failure, fileOf, proofOf } from "./ask.js";
 import { outcomeSections } from "./causes.js";
 import { copyable } from "./command.js";
 import { comparison } from "./compare.js";
@@ -14,7 +14,7 @@ import { facts, verdictName } from "./text.js";
  * @param {string} id
  */
 export async function readRun(id) {
-  const card = cardOf(id), path = id.split("/").map(encodeURIComponent).join("/"), errors = new Map();
+  const card = cardOf(id), path = escaped(id), errors = new Map();
   const read = address => ask(address).catch(error => (errors.set(error.message, error), null));
   const [plan, subject, verdict = null, outcome = null] = await Promise.all([
     read(fileOf(id, "plan.json")), read(`/api/subject/${path}`),

@@ -1,11 +1,11 @@
-import { ask, failure, fileOf } from "./ask.js";
+import { ask, escaped, failure, fileOf } from "./ask.js";
 import { element } from "./element.js";
 import { size } from "./text.js";
 
 /** The files of a run; a folder is read when it is opened. */
 export function fileTree(run, folder = "") {
   const list = element("ul", { class: "files" });
-  ask(`/api/files/${run}/${folder.split("/").map(encodeURIComponent).join("/")}`).then(entries =>
+  ask(`/api/files/${escaped(`${run}/${folder}`)}`).then(entries =>
     list.replaceChildren(...(entries ?? []).map(entry => entry.size === null ? folderItem(run, `${folder}${entry.name}/`, entry.name) : fileItem(run, folder + entry.name, entry))),
   error => list.replaceChildren(element("li", null, failure(error))));
   return list;

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Tests.Plans;
@@ -47,6 +48,24 @@ internal sealed class CampaignMergeTests : IDisposable
         JUnitReport.Write(result, junit);
         Assert.That(result.Verdict, Is.EqualTo(merged));
         Assert.That(Encoding.UTF8.GetString(junit.ToArray()), Does.Contain("<error type=\"incomplete\" message=\"shard 2/2 is missing\""));
+    }
+
+    [TestCase(false, ExpectedResult = "download ./store/a/19700101T010000.000Z")]
+    [TestCase(true, ExpectedResult = "./mine/a/19700101T010000.000Z")]
+    public string The_next_command_names_a_run_in_the_store_of_the_merge_or_what_to_download(bool isInStore)
+    {
+        var shard = Store("1/1", CampaignSample.Outcome(CampaignSample.Run("a"), Verdict.Invalid));
+        var merged = _folder.At("mine/campaigns/merged");
+        if (isInStore)
+            Directory.CreateDirectory(_folder.At("mine/a/19700101T010000.000Z"));
+        using var own = new CommandJournal([]);
+        var journals = ShardSearch.ReadShards([shard.Root], own, new([], [], []), PlanSample.Faults);
+
+        var result = Ledger.Decide(journals.ConvertAll(journal => RunLocator.RelocateRuns(journal, merged)));
+
+        var (text, command) = new CampaignDocument(result, merged).PortableNext!;
+        var hint = text.Contains("unpacked the store of shard 1/1", StringComparison.Ordinal) ? "download " : "";
+        return hint + command!.Split(' ')[2];
     }
 
     [TestCase("1/1")]

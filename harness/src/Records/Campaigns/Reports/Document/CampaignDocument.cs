@@ -48,15 +48,16 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
         .Concat(BugSections.DescribeShared(result).Items.Take(MaxShared).Select(bug => $"Not listed: {bug.Text}"))
         .OfType<string>();
 
-    public Advice? Next => NextStep.Choose(result, Problems);
+    public Advice? Next => NameDownload(NextStep.Choose(result, Problems), run => !Directory.Exists(run));
 
     /// <summary>The next step for a script; null if the campaign has passed.</summary>
     public NextAction? Action => NextAction.Of(result, Next);
 
     /// <summary>The <see cref="Next"/> step for a reader on another machine.</summary>
-    public Advice? PortableNext => Next is { Command: { } command } next
-        ? next with { Command = PortableCommand.Format(command, Environment.CurrentDirectory) }
-        : Next;
+    public Advice? PortableNext =>
+        NameDownload(NextStep.Choose(result, Problems), IsElsewhere) is var next && next is { Command: { } command }
+            ? next with { Command = PortableCommand.Format(command, Environment.CurrentDirectory) }
+            : next;
 
     /// <summary>What is worse than in the baseline; empty unless the report is about a release.</summary>
     public ReportSection Worse => WorseSection.Describe(result);
@@ -77,7 +78,9 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
     /// <summary>Returns the sections for failures and inconclusive results, with portable replay commands.</summary>
     public IEnumerable<ReportSection> ListProblems() =>
         from problem in Problems.Index()
-        let item = problem.Item
+        let item = IsAboutChange && problem.Item is { Tone: Tone.Bad, Approval: null }
+            ? problem.Item with { Approval = ReportItem.NoApproval }
+            : problem.Item
         group MakePortable(item) with { Id = $"problem-{problem.Index + 1}" }
             by (item.Tone, IsWarning: item.Label == CampaignProblems.Warning) into same
         select same.Key.Tone == Tone.Bad ? new ReportSection("failed", "What failed", [.. same])
@@ -132,6 +135,22 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
         else if (Promises.RemoveAll(row => !Campaign.RequiredPromises.Contains(row.Promise.Id)) is [_, ..] required)
             yield return ("Required", string.Join(' ', required.Select(row => row.Promise.Text)));
     }
+
+    /// <summary>Says what to download if a merge's next command reads a run that the reader lacks.</summary>
+    private Advice? NameDownload(Advice? next, Func<string, bool> isMissing)
+    {
+        var needed = result.Outcomes.FirstOrDefault(run => run is { Shard: not null, Entry.Folder: { } path }
+            && next?.Command?.Contains(ShellWords.Quote(path), StringComparison.Ordinal) == true && isMissing(path));
+        return needed is null ? next : next! with
+        {
+            Text = $"{next.Text.TrimEnd(':', '.')}, once you have downloaded and unpacked the store of shard "
+                + $"{needed.Shard}:",
+        };
+    }
+
+    /// <summary>Checks whether a run is outside the store that holds the page.</summary>
+    private bool IsElsewhere(string run) => folder is null || !Directory.Exists(run)
+        || Path.GetFullPath("../..", run) != Path.GetFullPath("../..", folder);
 
     private ReportItem MakePortable(ReportItem item) => item with
     {

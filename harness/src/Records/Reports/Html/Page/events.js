@@ -16,7 +16,8 @@ export function eventList() {
   const row = event => element("tr", { "data-at": event.at, tabindex: 0, onclick: () => go(event), onkeydown: key => key.key === "Enter" && go(event) },
     element("td", { class: "number" }, moment(event.at, 1)),
     element("td", null, event.nodes.join(", ")),
-    element("td", null, `${event.kind.replaceAll("-", " ")} ${event.name === event.kind ? "" : event.name}`, event.detail ? element("div", { class: "soft" }, event.detail) : null, event.recovery));
+    element("td", { class: "prose" }, `${event.kind.replaceAll("-", " ")} ${event.name === event.kind ? "" : event.name}`,
+      event.detail ? element("div", { class: "soft" }, event.detail) : null, event.recovery));
   return [
     element("table", null, element("thead", null, element("tr", null, element("th", { class: "number" }, "Time"), element("th", null, "Nodes"), element("th", null, "Event"))), element("tbody", null, events.slice(0, Most).map(row))),
     events.length > Most && element("p", { class: "soft" }, "The remaining events are in timeline.jsonl."),

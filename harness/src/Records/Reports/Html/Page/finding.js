@@ -19,7 +19,7 @@ export function explained(number) {
       element("button", { type: "button", onclick: () => look({ finding: null }) }, "All findings"),
       element("span", { class: "last" }), step("Previous", number - 1), step("Next", number + 1)),
     element("h2", null, finding.kind.replaceAll("-", " "), element("span", { class: "soft" }, ` (checker ${finding.checker})`)),
-    finding.known && element("p", { class: "soft" }, `Known issue ${finding.issues.join(" or ")} accounts for this finding.`),
+    finding.known && element("p", { class: "soft" }, attribution(finding.issues)),
     element("p", null, withLetters(finding.proof ?? finding.message, named)),
     finding.wrong && wrongRequest(finding.wrong),
     line && element("button", { type: "button", class: "link", id: "open-log", onclick: showLog },
@@ -31,6 +31,10 @@ export function explained(number) {
     finding.file && disk(finding),
     why && finding.key && why.startsWith(`Key ${finding.key} `) && [element("h3", null, "Step by step"), element("pre", { class: "why", tabindex: 0 }, why)]);
 }
+
+/** @param {string[]} issues */
+const attribution = issues => issues.length === 1 ? `Known issue ${issues[0]} accounts for this finding.`
+  : `One of ${issues.length} known issues accounts for this finding; they were not told apart.`;
 
 /** The most characters of a value that are shown without a click. */
 const Longest = 200;
