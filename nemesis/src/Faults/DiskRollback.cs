@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
 /// Rolls a follower's whole disk back, like a restored VM snapshot. The node must either refuse to run, or lose no
-/// write and reuse no nonce (K3). A follower is used because only an established leader can detect the lost entries.
+/// write and reuse no nonce. A follower is used because only an established leader can detect the lost entries.
 /// </summary>
 internal sealed record DiskRollback : SpoiltDiskFault
 {

@@ -11,8 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Checks that no disk contains a key, or a cleartext value written after encryption was enabled for that location (K1,
-/// spec §14.0).
+/// Checks that no disk contains a key, or a cleartext value written after encryption was enabled for that location.
 /// </summary>
 /// <remarks>
 /// <see cref="MarkerSet"/> lists the bytes to search for, <see cref="CanaryScan"/> searches every file and decodes

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// Checks the nonces in every file of all disk captures (K3, spec §14.0). No nonce may repeat under a key, except in
+/// Checks the nonces in every file of all disk captures. No nonce may repeat under a key, except in
 /// copies of an envelope.
 /// </summary>
 /// <remarks>

@@ -15,7 +15,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
 /// <summary>
-/// Checks the writer registry (K11, spec §14.0, §5): rows are well formed and name one node and a known key, epochs
+/// Checks the writer registry (spec §5): rows are well formed and name one node and a known key, epochs
 /// never decrease, rows never vanish, and every node is registered under the active keys with at most its sidecar's
 /// epoch.
 /// </summary>

@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>Checks that replicas at the same applied index hold the same decrypted rows (K5, spec §14.0).</summary>
+/// <summary>Checks that replicas at the same applied index hold the same decrypted rows.</summary>
 /// <remarks>
 /// <see cref="ReplicaDiff"/> compares snapshots at equal indexes and the final stores. <see cref="LogDiff"/> and
 /// <see cref="UnloggedRows"/> compare each state with the log, and <see cref="OwnSnapshots"/> with the node's earlier

@@ -33,17 +33,20 @@ internal sealed class ContentsTests
         CountWords("docs/failures.md") + CountWords("docs/approve.md") + CountWords("docs/known-issues.md"),
         Is.AtMost(2000));
 
-    [TestCase("only, or far more, on your build", Ruling.Worse)]
-    [TestCase("on both builds alike", Ruling.Alike)]
-    [TestCase("seen once, and in no repeat", Ruling.Once)]
-    [TestCase("undecided when time is up", Ruling.Undecided)]
-    public void The_manual_prints_the_table_of_exit_codes(string row, Ruling ruling)
+    [Test]
+    public void The_manual_prints_the_table_of_exit_codes(
+        [Values(Severity.Grave, Severity.Outage, Severity.WrongAnswer)] Severity severity,
+        [Values(ComparedWith.Base, ComparedWith.LastGood)] ComparedWith other)
     {
-        Severity[] severities = [Severity.Grave, Severity.Outage, Severity.WrongAnswer];
-        var cells = Enum.GetValues<ComparedWith>().Select(reference => string.Join(", ", severities
-            .Select(severity => ExitCode.Of(ExitTable.Decide(ruling, severity, reference)))));
+        Ruling[] columns = [Ruling.Worse, Ruling.Alike, Ruling.Once, Ruling.Undecided];
+        var name = severity == Severity.WrongAnswer ? "wrong reply" : $"{severity}".ToLowerInvariant();
+        var build = other == ComparedWith.Base ? "the base" : "the last good build";
 
-        Assert.That(Read("docs/verdicts.md"), Does.Contain($"| {row} | {string.Join(" | ", cells)} |\n"));
+        Assert.That(Read("docs/verdicts.md"), Does.Contain($"| {name} | {build} | {FormatCodes(other)} |\n"));
+        Assert.That(FormatCodes(ComparedWith.None), Is.EqualTo("1 | 1 | 1 | 2"), "as the sentence below it says");
+
+        string FormatCodes(ComparedWith compared) =>
+            string.Join(" | ", columns.Select(ruling => ExitCode.Of(ExitTable.Decide(ruling, severity, compared))));
     }
 
     /// <summary>Released messages, stored verdicts and copied files name these pages, so they cannot move.</summary>
