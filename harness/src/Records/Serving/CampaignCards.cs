@@ -60,7 +60,7 @@ internal static class CampaignCards
         try
         {
             var entries = JournalFile.Read<CampaignEntry>(campaign.RunList);
-            return entries.All(entry => entry is { Id: not null }) ? entries : null;
+            return entries.All(entry => entry.Id is not null) ? entries : null;
         }
         catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
         {

@@ -19,8 +19,10 @@ internal static class JournalFile
         var entries = new List<T>();
         foreach (var line in text[..whole].Split((byte)'\n'))
         {
-            if (line.Start.Value < line.End.Value)
-                entries.Add(JsonSerializer.Deserialize<T>(text[line], JsonSerializerOptions.Web)!);
+            if (line.Start.Value == line.End.Value)
+                continue;
+            var entry = JsonSerializer.Deserialize<T>(text[line], JsonSerializerOptions.Web);
+            entries.Add(entry ?? throw new JsonException("a line is null"));
         }
 
         return entries;
