@@ -4,8 +4,8 @@ inputs:
   campaign:
     description: pull-request, nightly, gate, or the path of a campaign file
     default: pull-request
-  fixed-bugs:
-    description: Whether to run only the tests of fixed bugs, as repro --fixed does, and no campaign (true or false)
+  install-only:
+    description: Whether to only put elastickv-jepsen on the PATH, for your own steps (true or false)
   fail-fast:
     description: Whether the campaign ends at its first proven failure (true or false)
   project:
@@ -92,8 +92,11 @@ inputs:
   fail-on-verdict:
     description: Whether an invalid or unknown verdict fails the step (true or false). Errors always do.
     default: "true"
+  checksum:
+    description: >-
+      The line of SHA256SUMS for the release's tarball. That file is downloaded, and any other content fails the job.
   version:
-    description: The release of the suite to download. If this is not a release tag, the action builds its own source.
+    description: Without checksum, the release to download. If this is not a release tag, the action builds its own source.
     default: ${{ github.action_ref }}
   repository:
     description: The repository that has the release
@@ -109,6 +112,7 @@ runs:
       name: Download the suite
       shell: bash
       env:
+        INPUT_CHECKSUM: ${{ inputs.checksum }}
         INPUT_VERSION: ${{ inputs.version }}
         INPUT_REPOSITORY: ${{ inputs.repository }}
       run: '"$GITHUB_ACTION_PATH/.github/action/download"'
@@ -122,12 +126,17 @@ runs:
       env:
         ELASTICKV_JEPSEN_VERSION: ${{ steps.download.outputs.version }}
       run: make -C "$GITHUB_ACTION_PATH" install "PREFIX=$RUNNER_TEMP/elastickv-jepsen"
+    - if: inputs.install-only == 'true'
+      name: Put the suite on the PATH
+      shell: bash
+      run: echo "$RUNNER_TEMP/elastickv-jepsen/bin" >>"$GITHUB_PATH"
     - id: instrument
       if: inputs.instrument
       name: Build the node with points
       shell: bash
       env:
         INPUT_INSTRUMENT: ${{ inputs.instrument }}
+        INPUT_PROJECT: ${{ inputs.project }}
         INPUT_GO_BUILD_ARGS: ${{ inputs.go-build-args }}
         INPUT_AGAINST: ${{ inputs.against }}
         INPUT_LAST_GOOD: ${{ inputs.last-good }}
@@ -138,15 +147,16 @@ runs:
       env:
         KEY_SERVICES: >-
           ${{ inputs.install-key-services == 'true' && !inputs.merge
-          && (inputs.campaign != 'pull-request' || inputs.kek-service) && 'vault moto' || '' }}
-        REFEREE: ${{ inputs.install-referee == 'true' && inputs.against != 'none' && inputs.against && 'redis-server' || '' }}
-      run: echo "names=$KEY_SERVICES${KEY_SERVICES:+${REFEREE:+ }}$REFEREE" >>"$GITHUB_OUTPUT"
+          && (inputs.campaign != 'pull-request' || inputs.kek-service) && 'key-services' || '' }}
+        REFEREE: ${{ inputs.install-referee == 'true' && inputs.against != 'none' && inputs.against && 'referee' || '' }}
+      run: '"$GITHUB_ACTION_PATH/.github/action/packages"'
     - id: tools
-      if: steps.packages.outputs.names
+      if: steps.packages.outputs.arguments
       uses: mamba-org/setup-micromamba@v3
       with:
+        micromamba-version: 2.9.0-0
         environment-name: elastickv-jepsen
-        create-args: --override-channels -c conda-forge ${{ steps.packages.outputs.names }}
+        create-args: --override-channels -c conda-forge ${{ steps.packages.outputs.arguments }}
         init-shell: none
     - if: inputs.registry-password
       uses: docker/login-action@v4
@@ -162,11 +172,11 @@ runs:
         merge-multiple: true
     # Disk and clock faults need root. Root still reads the registry login of the runner's user.
     - id: run
+      if: inputs.install-only != 'true'
       name: Run the suite
       shell: bash
       env:
         INPUT_CAMPAIGN: ${{ inputs.campaign }}
-        INPUT_FIXED_BUGS: ${{ inputs.fixed-bugs }}
         INPUT_FAIL_FAST: ${{ inputs.fail-fast }}
         INPUT_PROJECT: ${{ inputs.project }}
         INPUT_IMAGE: ${{ inputs.image }}
@@ -200,14 +210,14 @@ runs:
         INPUT_MERGE: ${{ inputs.merge }}
         INPUT_FAIL_ON_VERDICT: ${{ inputs.fail-on-verdict }}
       run: '"$GITHUB_ACTION_PATH/.github/action/as-root" run'
-    - if: always()
+    - if: always() && inputs.install-only != 'true'
       name: Collect the results
       shell: bash
       env:
         INPUT_ARTIFACT: ${{ inputs.artifact }}
         INPUT_MERGE: ${{ inputs.merge }}
       run: '"$GITHUB_ACTION_PATH/.github/action/as-root" collect'
-    - if: always()
+    - if: always() && inputs.install-only != 'true'
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}

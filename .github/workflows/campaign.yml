@@ -138,6 +138,11 @@ on:
         description: The user name for the registry
         type: string
         default: ""
+      checksum:
+        description: >-
+          The line of SHA256SUMS for the release's tarball. That file is downloaded, and any other content fails the job.
+        type: string
+        default: ""
       suite:
         description: The repository of the suite. The default is the one that holds this workflow.
         type: string
@@ -286,6 +291,7 @@ jobs:
       - name: Run the shard
         uses: ./.elastickv-jepsen
         with:
+          checksum: ${{ inputs.checksum }}
           version: ${{ job.workflow_ref }}
           repository: ${{ inputs.suite || job.workflow_repository }}
           campaign: ${{ inputs.campaign }}
@@ -362,6 +368,7 @@ jobs:
         name: Merge the shards
         uses: ./.elastickv-jepsen
         with:
+          checksum: ${{ inputs.checksum }}
           version: ${{ job.workflow_ref }}
           repository: ${{ inputs.suite || job.workflow_repository }}
           merge: ${{ inputs.name }}-shard-*

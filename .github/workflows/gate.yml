@@ -118,6 +118,11 @@ on:
         description: The user name for the registry
         type: string
         default: ""
+      checksum:
+        description: >-
+          The line of SHA256SUMS for the release's tarball. That file is downloaded, and any other content fails the job.
+        type: string
+        default: ""
       suite:
         description: The repository of the suite. The default is the one that holds this workflow.
         type: string
@@ -209,6 +214,7 @@ jobs:
       baseline: ${{ inputs.baseline }}
       registry: ${{ inputs.registry }}
       registry-username: ${{ inputs.registry-username }}
+      checksum: ${{ inputs.checksum }}
       suite: ${{ inputs.suite }}
     secrets:
       suite-token: ${{ secrets.suite-token }}

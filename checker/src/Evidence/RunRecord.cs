@@ -32,6 +32,12 @@ public sealed record RunRecord
     /// </summary>
     public bool OutputIsInScope { get; init; } = true;
 
+    /// <summary>
+    /// Whether another checker must find the values inside each disk's envelopes, as the control of the search for
+    /// cleartext. No value of phase 0 is then needed.
+    /// </summary>
+    internal bool HasEncryptedControl { get; init; }
+
     /// <summary>The key-encryption key, 32 bytes; empty when it is not known.</summary>
     public ReadOnlyMemory<byte> Kek { get; init; }
 

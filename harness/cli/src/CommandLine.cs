@@ -147,6 +147,8 @@ internal static class CommandLine
             TrendsCommand.Create(),
             ServeCommand.Create(),
             AuditCommand.Create(),
+            PopulateCommand.Create(),
+            AffectedCommand.Create(),
             CheckCommand.Create(),
             CanaryCommand.Create(faults),
             FaultsCommand.Create(faults),

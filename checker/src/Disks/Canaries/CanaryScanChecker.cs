@@ -178,7 +178,8 @@ internal sealed class CanaryScanChecker : IConcurrentChecker
     /// </summary>
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {
-        if (!run.Canaries.IsEmpty && !scan.Rewritten.Contains(image) && !run.Timeline.Any(MayRewrite))
+        if (!run.Canaries.IsEmpty && !run.HasEncryptedControl && !scan.Rewritten.Contains(image)
+            && !run.Timeline.Any(MayRewrite))
         {
             return scan.Tally.Count(image, Phase.Phase0) > 0 || (MayHaveEncryptedOldValues(run.Timeline) && scan.Tally.HasControl(image))
                 ? null

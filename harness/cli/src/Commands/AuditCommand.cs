@@ -10,17 +10,25 @@ namespace Elastickv.Jepsen.Cli.Commands;
 internal static class AuditCommand
 {
     private const string Summary =
-        "Check encryption at rest from copied disks alone: no value or key is in cleartext, every envelope decrypts, "
+        "Check encryption at rest from the disks alone: no value or key is in cleartext, every envelope decrypts, "
             + "no nonce is reused, and the replicas agree. It contacts no node and changes nothing. Exit codes: 0 "
             + "valid, 1 invalid, 2 unknown, 254 bad input.";
 
-    private static readonly string Example = "For example, with the data folders of two nodes copied to this machine:\n\n"
-        + $"  {Executable.Name} audit --disk n1=copy/n1 --disk n2=copy/n2.tar.gz --kek kek";
+    private const string Details = $"""
+        For example, with known values, and a folder that holds the folders of all stopped nodes:
+
+          {Executable.Name} populate HOST:PORT --canaries canaries.jsonl
+          {Executable.Name} audit cluster --kek kek --canaries canaries.jsonl
+
+        Or with the data folders of two nodes copied to this machine:
+
+          {Executable.Name} audit --disk n1=copy/n1 --disk n2=copy/n2.tar.gz --kek kek
+        """;
 
     public static Command Create()
     {
         var options = new AuditOptions();
-        var command = new DetailedCommand("audit", Summary, Example);
+        var command = new DetailedCommand("audit", Summary, Details) { options.Folder };
         foreach (var option in options.All)
             command.Add(option);
         command.SetAction((parsed, stop) => AuditRun.RunAsync(options.Read(parsed), parsed.InvocationConfiguration.Output, stop));

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -9,8 +8,8 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>init</c>: writes the project file and a workflow into a checkout without overwriting any.</summary>
-internal sealed partial class InitCommand
+/// <summary><c>init</c>: writes the project file and workflows into a checkout without overwriting any.</summary>
+internal sealed class InitCommand
 {
     private const string Summary = $"Write {ProjectFile.Name} in the repository's root, so that other commands need "
         + "no options. Existing files are left as they are.";
@@ -32,15 +31,21 @@ internal sealed partial class InitCommand
 
     private readonly Option<string?> _workflow = new("--workflow")
     {
-        Description = "Also writes a GitHub workflow, which takes the suite from this repository and revision.",
+        Description = "Also sets up GitHub Actions, with the suite from this repository and revision.",
         HelpName = "OWNER/REPOSITORY@REF",
     };
 
     private readonly Option<string?> _jobs = new("--jobs")
     {
-        Description = $"The jobs of that workflow, from {string.Join(", ", WorkflowTemplate.Names)}. Begin with "
-            + $"fixed, one short job for the fixed bugs. [default: {WorkflowTemplate.DefaultJobs}]",
+        Description = $"The workflows to write, from {string.Join(", ", WorkflowTemplate.Names)}. Each has a file of "
+            + $"its own, so others can follow later. [default: {WorkflowTemplate.Nightly}]",
         HelpName = "names",
+    };
+
+    private readonly Option<string?> _pin = new("--pin")
+    {
+        Description = "The release's tarball for linux-x64. The workflows download it, and accept only its checksum.",
+        HelpName = "file",
     };
 
     public static Command Create()
@@ -48,7 +53,7 @@ internal sealed partial class InitCommand
         var init = new InitCommand();
         var command = new Command("init", Summary)
         {
-            init._folder, init._binary, init._image, init._workflow, init._jobs,
+            init._folder, init._binary, init._image, init._workflow, init._jobs, init._pin,
         };
         command.SetAction(init.Run);
         return command;
@@ -64,10 +69,11 @@ internal sealed partial class InitCommand
         binary = binary is null ? DefaultBinary : MakePortable(binary, folder);
         var node = $"\"{(image is null ? "node-binary" : "image")}\": {JsonSerializer.Serialize(image ?? binary)}";
         var isNew = !Path.Exists(Path.Combine(folder, ProjectFile.Name));
-        List<(string Path, string Text)> files = [(ProjectFile.Name, ProjectTemplates.FormatProject(node))];
-        var jobs = ReadJobs(parsed);
-        if (parsed.GetValue(_workflow) is { } suite)
-            files.Add((WorkflowTemplate.Path, FormatWorkflow(suite, jobs)));
+        var habits = BuildHabits.Read(folder);
+        List<(string Path, string Text)> files = [(ProjectFile.Name, ProjectTemplates.FormatProject(node, habits))];
+        var (jobs, template) = (ReadJobs(parsed), ReadTemplate(parsed));
+        if (template is not null)
+            files.AddRange(jobs.Select(job => (WorkflowTemplate.PathOf(job), template.Format(job))));
         var (hasWritten, isElsewhere) = (false, parsed.GetValue(_folder) is null && folder is not ".");
         if (isElsewhere)
             output.WriteLine(ErrorLine.Of($"In {Path.GetFullPath(folder)}:"));
@@ -76,12 +82,12 @@ internal sealed partial class InitCommand
             var isWritten = TryCreate(Path.Combine(folder, name), text);
             hasWritten |= isWritten;
             output.WriteLine(isWritten ? $"wrote {name}" : $"kept  {name}: it exists");
-            foreach (var line in name == WorkflowTemplate.Path ? DescribeWorkflow(parsed, folder, jobs, isWritten) : [])
-                output.WriteLine($"      {line}");
         }
 
+        foreach (var line in template is null ? [] : ListSteps(parsed, folder, template))
+            output.WriteLine(line);
         var build = isNew && image is null && !File.Exists(Path.Combine(folder, binary))
-            ? $"go build -o {ShellWords.Quote(binary)} . && "
+            ? $"{habits.Command} -o {ShellWords.Quote(binary)} . && "
             : "";
         build = isElsewhere ? $"cd {ShellWords.Quote(folder)} && {build}" : build;
         output.WriteLine(hasWritten
@@ -113,25 +119,32 @@ internal sealed partial class InitCommand
             : throw new BadInputException($"GitHub reads workflows only in the repository's root: name {repository}.");
     }
 
-    /// <summary>Lists the check to require, what the jobs cost, and the command that chooses other jobs.</summary>
-    private string[] DescribeWorkflow(ParseResult parsed, string folder, ImmutableArray<string> jobs, bool isWritten)
+    /// <summary>Lists the three steps of adoption, each with its command unless the checkout has its file.</summary>
+    private string[] ListSteps(ParseResult parsed, string folder, WorkflowTemplate template)
     {
-        var (path, init) = folder is "."
-            ? (WorkflowTemplate.Path, "init")
-            : (Path.Combine(folder, WorkflowTemplate.Path), $"init {ShellWords.Quote(folder)}");
-        var replace =
-            $"  rm {ShellWords.Quote(path)} && {Executable.Name} {init} --workflow {parsed.GetValue(_workflow)} --jobs";
-        if (!isWritten)
-            return ["To change its jobs, replace it and any edits in it:", $"{replace} {string.Join(',', jobs)}"];
+        var pin = parsed.GetValue(_pin);
+        string[] words =
+        [
+            Executable.Name, "init", .. folder is "." ? [] : (string[])[folder], "--workflow", parsed.GetValue(_workflow)!,
+            .. pin is null ? [] : (string[])["--pin", pin], "--jobs",
+        ];
+        return
+        [
+            "",
+            "Three steps, each useful alone:",
+            "1. Audit your own encrypted job, in seconds. Add these steps to it:",
+            .. template.AuditSteps.Split('\n').Select(line => $"      {line}"),
+            "2. Test every night, for about 30 minutes. It blocks no merge.",
+            Offer(WorkflowTemplate.Nightly),
+            $"3. Test the pull requests that change \"pull-request-paths\" of {ProjectFile.Name}.",
+            Offer(WorkflowTemplate.PullRequest),
+            $"      The status check \"{WorkflowTemplate.Check}\" reports for every change, so you can require it.",
+            pin is null ? "The suite's download is not pinned by a checksum: --pin TARBALL does that.\n" : "",
+        ];
 
-        var costs = WorkflowTemplate.ListCosts(jobs).Concat(WorkflowTemplate.HasCheck(jobs)
-            ? [$"To block merges, require the status check \"{WorkflowTemplate.Check}\" in the branch's rules."]
-            : []);
-        if (parsed.GetValue(_jobs) is null)
-            return ["To begin with one short job instead:", $"{replace} fixed", .. costs];
-        return WorkflowTemplate.Names.FirstOrDefault(name => !jobs.Contains(name)) is { } next
-            ? [.. costs, "To add a job later:", $"{replace} {string.Join(',', jobs.Add(next))}"]
-            : [.. costs];
+        string Offer(string job) => File.Exists(Path.Combine(folder, WorkflowTemplate.PathOf(job)))
+            ? $"      It is in {WorkflowTemplate.PathOf(job)}."
+            : $"      {ErrorLine.Of(string.Join(' ', words.Append(job).Select(ShellWords.Quote)))}";
     }
 
     private static string MakePortable(string binary, string folder) =>
@@ -141,21 +154,21 @@ internal sealed partial class InitCommand
 
     private ImmutableArray<string> ReadJobs(ParseResult parsed)
     {
-        var text = parsed.GetValue(_jobs);
-        if (text is not null && parsed.GetValue(_workflow) is null)
-            throw new BadInputException("--jobs needs a workflow: add --workflow OWNER/REPOSITORY@REF.");
-        var names = (text ?? WorkflowTemplate.DefaultJobs)
+        var names = (parsed.GetValue(_jobs) ?? WorkflowTemplate.Nightly)
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         return names.Length > 0 && NameChoice.Read("job", [.. names], WorkflowTemplate.Names) is [_, ..] jobs
             ? jobs
-            : throw new BadInputException("--jobs selects no job: name one, such as fixed.");
+            : throw new BadInputException("--jobs selects no job: name one, such as nightly.");
     }
 
-    private static string FormatWorkflow(string suite, ImmutableArray<string> jobs) =>
-        Suite().Match(suite) is { Success: true } match
-            ? WorkflowTemplate.Format(match.Groups["repository"].Value, match.Groups["revision"].Value, jobs)
-            : throw new BadInputException($"--workflow {suite} does not name the suite on GitHub: "
-                + "write OWNER/REPOSITORY@REF, with a tag or commit.");
+    private WorkflowTemplate? ReadTemplate(ParseResult parsed)
+    {
+        if (parsed.GetValue(_workflow) is { } suite)
+            return new WorkflowTemplate(SuiteSource.Read(suite, parsed.GetValue(_pin)));
+        return new[] { _jobs, _pin }.FirstOrDefault(option => parsed.GetValue(option) is not null) is { } given
+            ? throw new BadInputException($"{given.Name} needs a workflow: add --workflow OWNER/REPOSITORY@REF.")
+            : null;
+    }
 
     private static bool TryCreate(string path, string text)
     {
@@ -173,10 +186,4 @@ internal sealed partial class InitCommand
             throw new BadInputException($"cannot write {path}: {failure.Message} Correct that, and repeat.", failure);
         }
     }
-
-    [GeneratedRegex(
-        @"^(?<repository>\w[\w.-]*/[\w.-]+)@(?<revision>[\w./+-]+)\z",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex Suite();
 }

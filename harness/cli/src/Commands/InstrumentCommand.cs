@@ -14,9 +14,10 @@ internal static class InstrumentCommand
         + "or delay it, and which tells whether the statement was executed.";
 
     private const string Details = """
-        It runs go build with an overlay, and does not change the checkout. Go 1.21 or later must be on the PATH.
-        Dependencies and generated files get no points. A file that does not compile with them is left out with a
-        warning. The binary is for tests only. Other commands notice its points by themselves.
+        It runs go build, or your own command, and adds the points to its overlay. The checkout does not change. Go 1.21
+        or later must be on the PATH. Local modules get points too, but other dependencies and generated files do not.
+        A file that does not compile with them is left out with a warning. The binary is for tests only. Other commands
+        notice its points by themselves.
 
           elastickv-jepsen instrument --source ../elastickv --output elastickv-points -- -trimpath .
         """;
@@ -45,7 +46,26 @@ internal static class InstrumentCommand
             Description = "A regular expression for the paths of files that get no points.",
             HelpName = "pattern",
         };
-        var command = new DetailedCommand("instrument", Summary, Details) { arguments, target, source, skip };
+        var line = new Option<string>("--build-command")
+        {
+            Description = "A shell command that stands for go build. It gets -o FILE and the arguments, and must pass "
+                + "them on to the go on its PATH.",
+            HelpName = "command",
+            DefaultValueFactory = _ => GoBuild.PlainCommand,
+        };
+        var variables = new Option<string[]>("--go-env")
+        {
+            Description = "A variable for every call of Go, such as GOPROXY. Repeatable.",
+            HelpName = "NAME=VALUE",
+        };
+        var tools = new Option<bool>("--tools")
+        {
+            Description = "Also builds the checkout's admin and snapshot tools beside the binary, without points.",
+        };
+        var command = new DetailedCommand("instrument", Summary, Details)
+        {
+            arguments, target, source, skip, line, variables, tools,
+        };
         command.SetAction(async (parsed, stop) =>
         {
             var output = parsed.InvocationConfiguration.Output;
@@ -53,7 +73,12 @@ internal static class InstrumentCommand
                 parsed.GetRequiredValue(source),
                 parsed.GetRequiredValue(target),
                 parsed.GetValue(skip) ?? "",
-                parsed.GetValue(arguments) ?? []);
+                parsed.GetValue(arguments) ?? [])
+            {
+                Command = parsed.GetRequiredValue(line),
+                Variables = parsed.GetValue(variables) ?? [],
+                HasTools = parsed.GetValue(tools),
+            };
             await build.RunAsync(output, stop);
             output.WriteLine($"built {ErrorLine.Of(build.Output)}");
             return ExitCode.Valid;

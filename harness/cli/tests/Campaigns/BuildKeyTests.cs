@@ -16,6 +16,10 @@ internal sealed class BuildKeyTests
     [TestCase(Clean, $"build\t-race=true\n{Clean}", "", ExpectedResult = false)]
     [TestCase("build\tvcs.modified=true\n", null, "edited", ExpectedResult = false)]
     [TestCase($"=>\t../raft\t(devel)\t\n{Clean}", null, "edited", ExpectedResult = false)]
+    [TestCase($"=>\t./../raft\t(devel)\t\n{Clean}", null, "edited", ExpectedResult = false)]
+    [TestCase($"=>\t/tmp/raft\t(devel)\t\n{Clean}", null, "edited", ExpectedResult = false)]
+    [TestCase($"=>\t./raft\t(devel)\t\n{Clean}", null, "built elsewhere", ExpectedResult = true)]
+    [TestCase($"=>\t/elastickv-jepsen-modules/w@v1\t(devel)\t\n{Clean}", null, "elsewhere", ExpectedResult = true)]
     public async Task<bool> Two_binaries_share_results_only_with_the_same_commit_and_settings(
         string settings, string? otherSettings, string otherCode, string? commit = "aa")
     {

@@ -68,9 +68,10 @@ internal sealed class ProjectFileTests : IDisposable
     }
 
     [Test]
-    public void Every_key_is_an_option_of_campaign() => Assert.That(
+    public void Every_key_is_an_option_of_a_command_that_reads_the_file() => Assert.That(
         ProjectKey.All.Select(key => key.Option),
-        Is.SubsetOf(CreateRoot().Subcommands.Single(one => one.Name == "campaign").Options.Select(one => one.Name)));
+        Is.SubsetOf(CreateRoot().Subcommands.Where(one => one.Name is "campaign" or "instrument" or "affected")
+            .SelectMany(command => command.Options, (_, option) => option.Name)));
 
     [Test]
     public void The_search_goes_upwards_but_not_into_a_shared_folder()
@@ -99,28 +100,66 @@ internal sealed class ProjectFileTests : IDisposable
         Assert.That(run.Output.Split('\n')[0], Does.StartWith("project ").And.EndWith(ProjectFile.Name));
         Assert.That(await File.ReadAllTextAsync(list), Is.EqualTo("[/* mine */]"));
         Assert.That(
-            await File.ReadAllTextAsync(Path.Combine(_folder, WorkflowTemplate.Path)),
-            Does.Contain("o/r/.github/workflows/gate.yml@v1"));
+            await File.ReadAllTextAsync(Path.Combine(_folder, WorkflowTemplate.PathOf("nightly"))),
+            Does.Contain("o/r/.github/workflows/nightly.yml@v1"));
     }
 
     [Test]
-    public async Task Init_writes_every_job_and_prints_the_commands_that_choose_others()
+    public async Task Init_offers_three_steps_and_adds_each_pinned_workflow_beside_the_others()
     {
-        var path = Path.Combine(_folder, WorkflowTemplate.Path);
-        string[] init = ["init", _folder, "--workflow", "o/r@v1"];
-        var small = $"init '{_folder}' --workflow o/r@v1 --jobs fixed";
+        var tarball = Path.Combine(_folder, "elastickv-jepsen-1.2.3-linux-x64.tar.gz");
+        await File.WriteAllTextAsync(tarball, "abc");
+        string[] init = ["init", _folder, "--workflow", "o/r@v1", "--pin", tarball];
+        var offer = $"init '{_folder}' --workflow o/r@v1 --pin '{tarball}' --jobs pull-request";
 
         var first = await CommandLineRun.OfAsync(init);
-        var repeated = await CommandLineRun.OfAsync([.. init, "--jobs", "fixed"]);
-        var kept = await File.ReadAllTextAsync(path);
-        File.Delete(path);
-        var replaced = await CommandLineRun.OfAsync([.. init, "--jobs", "fixed"]);
+        var second = await CommandLineRun.OfAsync([.. init, "--jobs", "pull-request"]);
+        var written = Directory.GetFiles(Path.Combine(_folder, WorkflowTemplate.Folder)).Select(File.ReadAllText);
 
-        Assert.That(kept, Is.EqualTo(WorkflowTemplate.Format("o/r", "v1", WorkflowTemplate.Names)));
-        Assert.That(first.Output.Split("runner minutes")[0], Does.Contain($"rm '{path}' && ").And.Contain(small));
-        Assert.That(repeated.Output, Does.Contain(small).And.Not.Contain("Commit"));
-        Assert.That(replaced.Output, Does.Contain($"{small},pull-request").And.Contain("Commit"));
-        Assert.That(await File.ReadAllTextAsync(path), Is.EqualTo(WorkflowTemplate.Format("o/r", "v1", ["fixed"])));
+        Assert.That(first.Output, Does.Match(@"(?s)\n1\. Audit.* populate .*\n2\. .*\n3\. ").And.Contain(offer));
+        Assert.That(second.Output, Does.Not.Contain(offer));
+        Assert.That(written.ToList(), Has.Count.EqualTo(2).And.All.Match("checksum: ba7816bf[0-9a-f]{56}  elastickv-"));
+        (await CommandLineRun.OfAsync([.. init[..^1], Project])).IsBadInput("not a release's file");
+    }
+
+    [Test]
+    public async Task Init_takes_the_build_from_the_checkout_and_instrument_finds_it_from_elsewhere()
+    {
+        await ShellAsync("""
+            mkdir -p scripts/walobserver .github/workflows; touch scripts/walobserver/go.sh
+            printf 'env:\n  GOPROXY: "https://proxy.test" # filtered\n' >.github/workflows/test.yml
+            """);
+        string[] args = ["instrument", "--source", _folder, "--output", "node"];
+
+        await CommandLineRun.OfAsync("init", _folder);
+        var parsed = ProjectOptions.Apply(CreateRoot().Parse(args), args);
+
+        Assert.That(parsed.GetValue<string>("--build-command"), Is.EqualTo("bash scripts/walobserver/go.sh build"));
+        Assert.That(parsed.GetValue<string[]>("--go-env"), Is.EqualTo(["GOPROXY=https://proxy.test"]));
+    }
+
+    [TestCase("echo >>sqs.go; echo >>encryption/a_test.go; echo >>encryption/a.md", "")]
+    [TestCase("echo >>encryption/a.go", "encryption/a.go")]
+    [TestCase("git mv encryption/a.go b.go", "encryption/a.go")]
+    [TestCase("mkdir jepsen-approved-changes; echo >jepsen-approved-changes/a.md", "jepsen-approved-changes/a.md")]
+    [TestCase("""echo '{"pull-request-paths": ["main.go", ":!*.json"]}' >jepsen.json""", "jepsen.json")]
+    [TestCase("echo {} >jepsen.json; echo >>sqs.go; echo >>encryption/a.md", "sqs.go jepsen.json")]
+    [TestCase("""echo '{"pull-request-paths": "encription"}' >jepsen.json""", null)]
+    public async Task A_change_is_tested_if_it_touches_a_listed_path_or_the_setup(string change, string? expected)
+    {
+        await CommandLineRun.OfAsync("init", _folder);
+        await ShellAsync($"""
+            mkdir encryption; echo package a | tee main.go sqs.go encryption/a.go encryption/a_test.go encryption/a.md
+            git init -q; git add .; git -c user.name=T -c user.email=t@example.org commit -q --no-gpg-sign -m Base
+            {change}; git add .
+            """);
+
+        var run = await CommandLineRun.OfAsync("affected", "HEAD", "--project", Project);
+
+        if (expected is null)
+            run.IsBadInput("matches no tracked file");
+        else
+            Assert.That((run.Code, run.Output.Trim().Replace('\n', ' ')), Is.EqualTo((0, expected)), run.Error);
     }
 
     [Test]
@@ -136,14 +175,14 @@ internal sealed class ProjectFileTests : IDisposable
         Assert.That(run.Code, Is.Zero, run.Error);
     }
 
-    [TestCase("true", "success success success", ExpectedResult = 0)]
-    [TestCase("false", "success skipped skipped", ExpectedResult = 0)]
-    [TestCase("true", "success success failure", ExpectedResult = 1)]
-    [TestCase("true", "success cancelled skipped", ExpectedResult = 1)]
-    [TestCase("", "failure skipped skipped", ExpectedResult = 1)]
+    [TestCase("true", "success success", ExpectedResult = 0)]
+    [TestCase("false", "success skipped", ExpectedResult = 0)]
+    [TestCase("true", "success failure", ExpectedResult = 1)]
+    [TestCase("true", "success cancelled", ExpectedResult = 1)]
+    [TestCase("", "failure skipped", ExpectedResult = 1)]
     public async Task<int> The_required_check_passes_only_if_all_jobs_did_or_no_code_changed(string code, string jobs)
     {
-        var script = WorkflowTemplate.Format("o/r", "v1", ["fixed", "pull-request"]).Split("run: |")[^1];
+        var script = new WorkflowTemplate(new("o/r", "v1")).Format("pull-request").Split("run: |")[^1];
 
         return (await Checkout.RunAsync("env", $"CODE={code}", $"RESULTS={jobs}", "bash", "-ec", script)).Code;
     }
@@ -229,6 +268,9 @@ internal sealed class ProjectFileTests : IDisposable
             () => ReferenceDefault.RefuseInGoModule(CreateRoot().Parse(line), Path.Combine(_folder, folder)),
             isRefused ? Throws.TypeOf<BadInputException>() : Throws.Nothing);
     }
+
+    private async Task ShellAsync(string script) =>
+        Assert.That((await Checkout.RunAsync("env", "-C", _folder, "bash", "-euc", script)).Code, Is.Zero);
 
     private static RootCommand CreateRoot()
     {

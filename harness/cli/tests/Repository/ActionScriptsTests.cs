@@ -47,7 +47,7 @@ internal sealed class ActionScriptsTests
         var (code, output) = await StepAsync(
             "instrument", $"INPUT_INSTRUMENT={Awkward}", "INPUT_AGAINST=.",
             "INPUT_GO_BUILD_ARGS=-ldflags=-s -w\r\n\n.\n");
-        var first = output.Split('\n')[..6];
+        var first = output.Split('\n')[..8];
         using var signals = new Signals(CancellationToken.None);
 
         Assert.That(code, Is.Zero, output);
@@ -55,13 +55,6 @@ internal sealed class ActionScriptsTests
         Assert.That(CommandLine.CreateRoot(FaultCatalogue.All, signals).Parse(first).Errors, Is.Empty);
         Assert.That(Outputs, Does.Match("^binary=/.*\nagainst=/.*\n$"));
     }
-
-    [Test]
-    public async Task The_short_job_runs_only_the_tests_of_fixed_bugs() => Assert.That(
-        (await ArgumentsAsync(
-            "INPUT_CAMPAIGN=pull-request", "INPUT_FIXED_BUGS=true", "INPUT_BINARY=node", "INPUT_KNOWN_ISSUES=auto",
-            "INPUT_ACCEPT_KNOWN=true"))[..2],
-        Is.EqualTo(["repro", "--fixed"]));
 
     [Test]
     public async Task Empty_and_false_inputs_are_not_passed() => Assert.That(
@@ -157,6 +150,36 @@ internal sealed class ActionScriptsTests
         Assert.That(
             File.Exists(Path.Combine(_folder.FullName, "elastickv-jepsen/bin/elastickv-jepsen")),
             Is.EqualTo(outputs.Contains("found", StringComparison.Ordinal)));
+    }
+
+    [TestCase("true", 0)]
+    [TestCase("truncate -s +1 *.gz; sha256sum *.gz >SHA256SUMS", 1)]
+    [TestCase("rm *.gz", 254)]
+    [TestCase("echo 0123 >\"$top/pin\"", 254)]
+    public async Task A_pinned_checksum_accepts_only_its_tarball_and_never_falls_back(string change, int code)
+    {
+        await ShellAsync($"""
+            top=$PWD release=o/r/releases/download/v1.2.3; mkdir -p $release
+            tar -czf $release/elastickv-jepsen-1.2.3-linux-x64.tar.gz elastickv-jepsen
+            rm -r elastickv-jepsen; cd $release; sha256sum *.gz >"$top/pin"; {change}
+            """);
+
+        var run = await StepAsync(
+            "download", "INPUT_VERSION=main", "INPUT_REPOSITORY=o/r", $"GITHUB_SERVER_URL=file://{_folder}",
+            $"INPUT_CHECKSUM={await File.ReadAllTextAsync(Path.Combine(_folder.FullName, "pin"))}");
+
+        Assert.That((run.Code, Outputs), Is.EqualTo((code, code == 0 ? "found=true\n" : "")), run.Output);
+        Assert.That(Directory.Exists(Path.Combine(_folder.FullName, "elastickv-jepsen")), Is.EqualTo(code == 0));
+    }
+
+    [Test]
+    public void Every_package_is_pinned_once_by_its_checksum()
+    {
+        var packages = Directory.GetFiles(Path.Combine(Checkout.Root, ".github/action"), "*.lock")
+            .SelectMany(file => File.ReadLines(file).Skip(1)).Distinct().ToList();
+
+        Assert.That(packages, Is.Not.Empty.And.All.Match("^https://conda.anaconda.org/conda-forge/.+#[0-9a-f]{64}$"));
+        Assert.That(packages.Select(url => string.Join('-', Path.GetFileName(url).Split('-')[..^2])), Is.Unique);
     }
 
     [Test]

@@ -74,7 +74,7 @@ internal sealed class NightlyStepsTests
             "env", "-C", folder.Path, $"SUITE={BuiltPrograms.Suite}", $"STEPS={Checkout.Root}/.github/action",
             "bash", "-euc", Jobs);
 
-        Assert.That(WorkflowTemplate.Format("o/r", "main", ["nightly"]), Does.Contain("last-good: auto"));
+        Assert.That(new WorkflowTemplate(new("o/r", "main")).Format("nightly"), Does.Contain("last-good: auto"));
         Assert.That(code, Is.Zero, output);
         Assert.That(
             output.Split('\n', StringSplitOptions.RemoveEmptyEntries),

@@ -52,10 +52,10 @@ internal sealed class WorkflowsTests
     public void Init_and_the_workflows_use_one_version_of_each_action()
     {
         var texts = Files.Select(File.ReadAllText)
-            .Append(WorkflowTemplate.Format("o/r", "main", WorkflowTemplate.Names));
+            .Concat(WorkflowTemplate.Names.Select(new WorkflowTemplate(new("o/r", "main")).Format));
         var actions = texts.SelectMany(text => Matches(text, @"uses: (?<found>\S+@v\d+)")).Distinct();
 
-        Assert.That(actions.Select(action => action.Split('@')[0]), Is.Unique.And.Contains("actions/setup-go"));
+        Assert.That(actions.Select(action => action.Split('@')[0]), Is.Unique.And.Contains("actions/checkout"));
     }
 
     /// <summary>The copy has the action where campaign.yml checks it out, so that its inputs are checked, too.</summary>
@@ -89,13 +89,14 @@ internal sealed class WorkflowsTests
 
     private static async Task WriteEveryChoiceAsync(string folder)
     {
-        var names = WorkflowTemplate.Names;
-        for (var choice = 1; choice < 1 << names.Length; choice++)
+        var template = new WorkflowTemplate(new(".", "", "0123  elastickv-jepsen-1.2.3-linux-x64.tar.gz"));
+        var audit = "on: push\njobs:\n  own:\n    runs-on: ubuntu-latest\n    steps:\n      "
+            + template.AuditSteps.ReplaceLineEndings("\n      ");
+        foreach (var (number, workflow) in WorkflowTemplate.Names.Select(template.Format).Append(audit).Index())
         {
-            var text = WorkflowTemplate.Format(".", "", [.. names.Where((_, at) => (choice & (1 << at)) != 0)])
-                .Replace(".yml@", ".yml", StringComparison.Ordinal)
+            var text = workflow.Replace(".yml@", ".yml", StringComparison.Ordinal)
                 .Replace("uses: .@", "uses: ./.elastickv-jepsen", StringComparison.Ordinal);
-            await File.WriteAllTextAsync(Path.Combine(folder, $"init-{choice}.yml"), text);
+            await File.WriteAllTextAsync(Path.Combine(folder, $"init-{number}.yml"), text);
         }
     }
 

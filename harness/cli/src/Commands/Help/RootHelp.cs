@@ -24,6 +24,11 @@ internal static class RootHelp
             ("init", "Write jepsen.json, so that other commands need no options"),
             ("doctor", "Check that this machine can run a cluster"),
         ]),
+        ("Audit your own cluster",
+        [
+            ("populate", "Write known values through a Redis port"),
+            ("audit", "Check encryption at rest on the stopped nodes' disks"),
+        ]),
         ("Test a build",
         [
             ("rollout", "Run the encryption rollout under load and random faults"),
@@ -60,8 +65,8 @@ internal static class RootHelp
         ]),
         ("Check files without a cluster",
         [
-            ("audit", "Check encryption at rest on copied disks"),
             ("check", "Check a recorded history against a model"),
+            ("affected", "List the changed files that need a pull request's tests"),
             ("canary", "Tell which operation wrote a value"),
         ]),
         ("List what there is",

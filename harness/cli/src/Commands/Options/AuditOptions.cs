@@ -16,7 +16,6 @@ internal sealed class AuditOptions
                 + "or a single file such as a log or a snapshot. If the data and the sidecar are in different "
                 + "folders, pass both for that node. A second copy of the same parts counts as a later capture, so "
                 + "pass captures oldest first.",
-        Required = true,
         HelpName = "NODE=PATH",
     };
 
@@ -44,7 +43,7 @@ internal sealed class AuditOptions
     private readonly Option<string?> _canaries = new("--canaries")
     {
         Description =
-            "The values that were written, to search for in every encoding. JSON lines such as "
+            "The values to search for in every encoding, as populate saves them. JSON lines such as "
                 + "{\"phase\":\"phase1\",\"key\":\"k\",\"value\":\"<base64>\",\"acked\":true}, optionally gzipped, as "
                 + "in a stored run's canaries.jsonl. It must have every value of each key that it names, unless "
                 + "--partial-canaries is given. Without it, disks are searched only for encryption keys.",
@@ -90,6 +89,13 @@ internal sealed class AuditOptions
 
     private readonly LimitOptions _limits = new(defaultSeconds: null, defaultMegabytes: null);
 
+    public Argument<string?> Folder { get; } = new("folder")
+    {
+        Description = "A folder below which the data folders and sidecars of stopped nodes are found. --disk adds "
+            + "other files, such as logs, or names each disk instead.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
     public IEnumerable<Option> All =>
     [
         _disks, _kek, _kekUri, _canaries, _partial, _timeline, _processes, _sidecars, _logs,
@@ -99,7 +105,10 @@ internal sealed class AuditOptions
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public AuditRequest Read(ParseResult parsed) => new()
     {
-        Disks = [.. parsed.GetRequiredValue(_disks).Select(text => NodePath.Parse(_disks.Name, text))],
+        Folder = parsed.GetValue(Folder) ?? (parsed.GetValue(_disks) is [_, ..]
+            ? null
+            : throw new BadInputException("no disk is named: give the folder of the nodes, or --disk NODE=PATH.")),
+        Disks = [.. (parsed.GetValue(_disks) ?? []).Select(text => NodePath.Parse(_disks.Name, text))],
         Processes = [.. (parsed.GetValue(_processes) ?? []).Select(text => NodePath.Parse(_processes.Name, text))],
         Sidecars = [.. (parsed.GetValue(_sidecars) ?? []).Select(text => NodePath.Parse(_sidecars.Name, text))],
         OutputIsInScope = !parsed.GetValue(_logs),

@@ -18,11 +18,11 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
 
     /// <summary>The commands that print the project file's path first.</summary>
     private static readonly string[] AnnouncingCommands =
-        ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge", "approve"];
+        ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge", "approve", "instrument"];
 
     /// <summary>The commands that read the project file silently, because their output may be a document.</summary>
     private static readonly string[] SilentCommands =
-        ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor"];
+        ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor", "affected"];
 
     /// <summary>A replay command spells out the other keys, since a campaign's parts add to their values.</summary>
     private static readonly string[] RecordedKeys =
@@ -120,8 +120,11 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         if (parsed.GetValue<string?>(OptionName) is { } named)
             return named == ProjectFile.None ? null : named;
 
+        // A checkout is built as its own project says, wherever the command runs.
+        var start = parsed.CommandResult.Command.Name == "instrument" ? parsed.GetValue<string>("--source") : null;
+        var found = ProjectFile.Find(start is [_, ..] ? start : ".");
+
         // A campaign, a scenario or a list may have been given this name.
-        var found = ProjectFile.Find(".");
         return parsed.Tokens.Any(token => File.Exists(token.Value) && Path.GetFullPath(token.Value) == found)
             ? null
             : found;

@@ -53,7 +53,7 @@ internal static class BuildKey
             // The module's own version depends on the tags that a checkout has fetched.
             var lines = settings.Split('\n').Where(line => !line.StartsWith("mod\t", StringComparison.Ordinal));
             return settings.Contains("\tvcs.modified=false\n", StringComparison.Ordinal)
-                && !settings.Split('\n').Any(line => line.Split('\t') is ["=>" or "dep", _, "(devel)", ..])
+                && !settings.Split('\n').Any(IsOutsideCommit)
                 ? $"{version} {hasPoints} {string.Join('\n', lines)}"
                 : null;
         }
@@ -62,4 +62,12 @@ internal static class BuildKey
             return null;
         }
     }
+
+    /// <summary>
+    /// Checks whether a line names a local module that the commit does not fix. It fixes a folder of the checkout, and
+    /// a link that <c>instrument</c> has made to a version in the module cache.
+    /// </summary>
+    private static bool IsOutsideCommit(string line) => line.Split('\t') is ["=>" or "dep", var path, "(devel)", ..]
+        && (path.Contains("..", StringComparison.Ordinal) || !(path.StartsWith("./", StringComparison.Ordinal)
+            || path.Contains("/elastickv-jepsen-modules/", StringComparison.Ordinal)));
 }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
@@ -15,12 +17,20 @@ internal static class ProjectTemplates
         (key.Name, value) is ("known-issues", KnownIssueFile.Name) or ("formats", FormatsFile);
 
     /// <param name="node">The key and the value that name the build, as JSON.</param>
-    public static string FormatProject(string node) => $$"""
+    /// <param name="habits">How the checkout builds its release.</param>
+    public static string FormatProject(string node, BuildHabits habits) => $$"""
         // The options of elastickv-jepsen for this repository. Paths are relative to this file.
         {
           // The build to test. The gate also tests the admin tool; the default is the one beside the binary.
           {{node}},
           // "admin-binary": "elastickv-admin",
+
+          // How `instrument`, and so CI, builds it: the command that stands for `go build`, and NAME=VALUE for Go.
+          "build-command": {{JsonSerializer.Serialize(habits.Command)}},
+          "go-env": {{FormatList(habits.Variables)}},
+
+          // CI tests a pull request only if it changes these Git pathspecs, this file or a path that this file names.
+          "pull-request-paths": {{FormatList(RepositoryPaths.Watched)}},
 
           // The bugs that ship with the suite, and your own list, which `known-issue --add-to` creates.
           // Only other bugs fail a run.
@@ -52,4 +62,7 @@ internal static class ProjectTemplates
         }
 
         """;
+
+    private static string FormatList(IEnumerable<string> values) =>
+        $"[{string.Join(", ", values.Select(value => JsonSerializer.Serialize(value)))}]";
 }

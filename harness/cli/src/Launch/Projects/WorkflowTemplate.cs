@@ -1,167 +1,142 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>The GitHub workflow that <c>init</c> writes, with any choice of its jobs.</summary>
-internal static class WorkflowTemplate
+/// <summary>The GitHub workflows that <c>init</c> writes, one for each job, and the steps of an audit.</summary>
+internal sealed class WorkflowTemplate(SuiteSource suite)
 {
-    public const string Path = ".github/workflows/elastickv-jepsen.yml";
-    public const string DefaultJobs = "fixed,pull-request,nightly,gate";
+    public const string Folder = ".github/workflows";
+    public const string Nightly = "nightly", PullRequest = "pull-request", Gate = "gate";
 
     /// <summary>The one status check that sums up the jobs of a change.</summary>
     public const string Check = "elastickv-jepsen";
 
-    private const string OnChange =
-        """contains(fromJSON('["pull_request", "merge_group", "push"]'), github.event_name)""";
-    private const string OnCode = "needs: changes\nif: needs.changes.outputs.code == 'true'";
+    public static ImmutableArray<string> Names { get; } = [Nightly, PullRequest, Gate];
 
-    private const string ChangeTriggers = """
-        pull_request:
-        merge_group:
-        push:
-          branches: [main]
+    /// <summary>The steps to add to elastickv's own encrypted job.</summary>
+    public string AuditSteps => $"""
+        # Once encryption is on:
+        {Install}
+        - run: elastickv-jepsen populate {RepositoryPaths.JobRedis} --canaries /tmp/canaries.jsonl
+        # Once the nodes were told to stop:
+        - run: |
+            xargs -I@ tail --pid=@ -f /dev/null <{RepositoryPaths.JobProcesses}
+            elastickv-jepsen audit {RepositoryPaths.JobFolder} --kek {RepositoryPaths.JobKek} --canaries /tmp/canaries.jsonl
         """;
 
-    /// <summary>A filter of paths would leave a required check pending, so a job looks at the files instead.</summary>
-    private const string Changes = $$$"""
-        # A change of Markdown files alone is not tested. The main branch always is, to store the results of a base.
+    private string Pin => suite.Checksum is { } line ? $"\nchecksum: {line}" : "";
+
+    private string Install => $"""
+        - uses: {suite.Repository}@{suite.Revision}
+          with:
+            install-only: true{Indent(Pin, 4)}
+        """;
+
+    private string NightlyJobs => $"""
+        # About 30 runner minutes, with the builds.
+        nightly:
+          {Call(Nightly)}
+            shards: 1
+            budget: 20m
+            # A bug that the last commit that passed has too is only a warning.
+            last-good: auto
+        """;
+
+    private string GateJobs => $"""
+        # About 55 runner minutes.
+        gate:
+          {Call(Gate)}
+        """;
+
+    /// <summary>
+    /// A filter of paths would leave a required check pending, so a job looks at the files instead. GitHub lets a
+    /// skipped job pass, so the check also runs after a failed or cancelled one.
+    /// </summary>
+    private string PullRequestJobs => $$$"""
+        # Only a change of pull-request-paths is tested. The main branch always is, to store the results of a base.
         changes:
-          if: {{{OnChange}}}
           runs-on: ubuntu-latest
           outputs:
             code: ${{ steps.diff.outputs.code }}
           steps:
             - uses: actions/checkout@v7
               with:
-                fetch-depth: 2
+                fetch-depth: 0
                 persist-credentials: false
+            {{{Indent(Install, 4)}}}
             - id: diff
               env:
                 BASE: ${{ github.event.merge_group.base_sha || 'HEAD^' }}
               run: |
-                if [ "$GITHUB_EVENT_NAME" != push ] && git diff --quiet "$BASE" HEAD -- ':!*.md'; then
-                  echo code=false
-                else
-                  echo code=true
-                fi >>"$GITHUB_OUTPUT"
-        """;
-
-    private static readonly Job[] Jobs =
-    [
-        new("fixed", "about 5 for each push, to test the fixed bugs", ChangeTriggers, (suite, revision) => $"""
-            {OnCode}
-            runs-on: ubuntu-latest
-            steps:
-              - uses: actions/checkout@v7
-                with:
-                  persist-credentials: false
-              - uses: actions/setup-go@v7
-                with:
-                  go-version-file: go.mod
-              - uses: {suite}@{revision}
-                with:
-                  instrument: .
-                  fixed-bugs: true
-            """),
-        new("pull-request", "about 30 for each push, in five jobs", ChangeTriggers, (suite, revision) => $$$"""
-            {{{OnCode}}}
-            {{{Call(suite, "campaign", revision)}}}
-              # Runs, answers and cost. On the main branch they store the results that pull requests need.
-              shards: 3
-              separate: true
-              against: ${{ github.event_name == 'push' && 'self' || '' }}
-              diff: ${{ github.event_name == 'pull_request' && 'HEAD^' || github.event.merge_group.base_sha || '' }}
-              # A change of code that no run executes is reported, but passes.
-              allow-skip: change
-            """),
-        new("nightly", "about 45 every night", "schedule:\n  - cron: \"0 2 * * *\"", (suite, revision) => $"""
-            if: github.event_name == 'schedule' || inputs.campaign == 'nightly'
-            {Call(suite, "nightly", revision)}
-              shards: 1
-              budget: 30m
-              # A bug that the last commit that passed has too is only a warning.
-              last-good: auto
-            """),
-        new("gate", "about 55 when you start it", Triggers: null, (suite, revision) => $"""
-            if: inputs.campaign == 'gate'
-            {Call(suite, "gate", revision)}
-            """),
-    ];
-
-    public static ImmutableArray<string> Names => [.. Jobs.Select(job => job.Name)];
-
-    public static IEnumerable<string> ListCosts(ImmutableArray<string> names) =>
-        Choose(names).Select(job => $"runner minutes of {job.Name}: {job.Minutes}");
-
-    public static bool HasCheck(ImmutableArray<string> names) =>
-        Choose(names).Exists(job => job.Triggers == ChangeTriggers);
-
-    public static string Format(string suite, string revision, ImmutableArray<string> names)
-    {
-        var jobs = Choose(names);
-        var triggers = jobs.Select(job => job.Triggers).OfType<string>().Distinct(StringComparer.Ordinal).ToList();
-        if (jobs.FindAll(job => job.Triggers != ChangeTriggers) is [.., var last] manual)
-        {
-            triggers.Add($"""
-                workflow_dispatch:
-                  inputs:
-                    campaign:
-                      description: The campaign to run
-                      type: choice
-                      options: [{string.Join(", ", manual.Select(job => job.Name))}]
-                      default: {last.Name}
-                """);
-        }
-
-        var bodies = jobs.Select(
-            job => $"# Runner minutes: {job.Minutes}.\n{job.Name}:\n{Indent([job.Format(suite, revision)])}");
-        if (HasCheck(names))
-            bodies = [Changes, .. bodies, FormatCheck(jobs.FindAll(job => job.Triggers == ChangeTriggers))];
-        return $$$"""
-            # The options of these tests are in jepsen.json.
-            name: elastickv-jepsen
-            on:
-            {{{Indent(triggers)}}}
-            permissions:
-              contents: read
-            # A push to a pull request cancels the jobs of the push before it.
-            concurrency:
-              group: elastickv-jepsen-${{ github.event.pull_request.number || github.run_id }}
-              cancel-in-progress: true
-            jobs:
-            {{{Indent(bodies)}}}
-
-            """;
-    }
-
-    private static List<Job> Choose(ImmutableArray<string> names) => [.. Jobs.Where(job => names.Contains(job.Name))];
-
-    /// <summary>GitHub lets a skipped job pass, so this one also runs after a failed or cancelled one.</summary>
-    private static string FormatCheck(List<Job> jobs) => $$$"""
-        # Require this check. It passes if every job above has, or if there was nothing to test.
+                files=all
+                [ "$GITHUB_EVENT_NAME" = push ] || files=$(elastickv-jepsen affected "$BASE")
+                echo "Files to test: ${files:-none}"
+                if [ -n "$files" ]; then echo code=true; else echo code=false; fi >>"$GITHUB_OUTPUT"
+        # About 30 runner minutes, in five jobs.
+        pull-request:
+          needs: changes
+          if: needs.changes.outputs.code == 'true'
+          {{{Call("campaign")}}}
+            # One shard each for runs, answers and cost.
+            shards: 3
+            separate: true
+            against: ${{ github.event_name == 'push' && 'self' || '' }}
+            diff: ${{ github.event_name == 'pull_request' && 'HEAD^' || github.event.merge_group.base_sha || '' }}
+            # A change of code that no run executes is reported, but passes.
+            allow-skip: change
+        # This check reports for every change, so it can be required. It passes if there was nothing to test.
         check:
           name: {{{Check}}}
-          needs: [changes, {{{string.Join(", ", jobs.Select(job => job.Name))}}}]
-          if: always() && {{{OnChange}}}
+          needs: [changes, pull-request]
+          if: always()
           runs-on: ubuntu-latest
           steps:
             - env:
                 CODE: ${{ needs.changes.outputs.code }}
                 RESULTS: ${{ join(needs.*.result, ' ') }}
               run: |
-                echo "Code has changed: $CODE. The jobs ended with: $RESULTS."
-                [ "$CODE" = false ] || [ "$RESULTS" = "success{{{string.Concat(jobs.Select(_ => " success"))}}}" ]
+                echo "Watched paths have changed: $CODE. The jobs ended with: $RESULTS."
+                [ "$CODE" = false ] || [ "$RESULTS" = "success success" ]
         """;
 
-    private static string Call(string suite, string workflow, string revision) => $$$"""
-        uses: {{{suite}}}/.github/workflows/{{{workflow}}}.yml@{{{revision}}}
-        with:
-          instrument: .
-          commit: ${{ github.sha }}
+    public static string PathOf(string job) => $"{Folder}/elastickv-jepsen-{job}.yml";
+
+    public string Format(string job)
+    {
+        var (triggers, jobs) = job switch
+        {
+            Nightly => ("schedule:\n  - cron: \"0 2 * * *\"\nworkflow_dispatch:", NightlyJobs),
+            PullRequest => ("pull_request:\nmerge_group:\npush:\n  branches: [main]", PullRequestJobs),
+            _ => ("workflow_dispatch:", GateJobs),
+        };
+        const string Concurrency = """
+
+            # A push to a pull request cancels the jobs of the push before it.
+            concurrency:
+              group: elastickv-jepsen-${{ github.event.pull_request.number || github.run_id }}
+              cancel-in-progress: true
+            """;
+        return $"""
+            # The options of these tests, and of the build, are in jepsen.json.
+            name: elastickv-jepsen {job}
+            on:
+              {Indent(triggers, 2)}
+            permissions:
+              contents: read{(job == PullRequest ? Concurrency : "")}
+            jobs:
+              {Indent(jobs, 2)}
+
+            """;
+    }
+
+    /// <summary>Indents every line but the first, which the template places.</summary>
+    private static string Indent(string lines, int spaces) => lines.ReplaceLineEndings($"\n{new string(' ', spaces)}");
+
+    private string Call(string workflow) => $$$"""
+        uses: {{{suite.Repository}}}/.github/workflows/{{{workflow}}}.yml@{{{suite.Revision}}}
+          with:{{{Indent(Pin, 4)}}}
+            instrument: .
+            commit: ${{ github.sha }}
         """;
-
-    private static string Indent(IEnumerable<string> blocks) =>
-        $"  {string.Join('\n', blocks).ReplaceLineEndings("\n  ")}";
-
-    private sealed record Job(string Name, string Minutes, string? Triggers, Func<string, string, string> Format);
 }

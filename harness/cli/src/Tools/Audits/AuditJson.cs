@@ -6,10 +6,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
 /// <summary>
-/// Writes the audit report as JSON, with the fields <c>version verdict violations doubts notAsked notTested disks keys
-/// storageCutover raftCutover groups defaultGroup phases values checkers</c>. Entries of <c>violations</c> and
-/// <c>doubts</c> have <c>kind meaning findings</c>. A finding has <c>message</c> and optionally <c>node capture file
-/// offset key operations</c>.
+/// Writes the audit report as JSON, with the fields <c>version verdict violations doubts notAsked notTested disks
+/// leftOut keys storageCutover raftCutover groups defaultGroup phases values checkers</c>. Entries of
+/// <c>violations</c> and <c>doubts</c> have <c>kind meaning findings</c>. A finding has <c>message</c> and optionally
+/// <c>node capture file offset key operations</c>.
 /// </summary>
 internal static class AuditJson
 {
@@ -31,6 +31,7 @@ internal static class AuditJson
             WriteList(json, "notAsked", report.NotAsked, json.WriteStringValue);
             WriteList(json, "notTested", report.Verdict.NotTested, untested => WriteUntested(json, untested));
             WriteList(json, "disks", report.Captures, entry => WriteDisk(json, entry.Capture, entry.Image));
+            WriteList(json, "leftOut", report.LeftOut, json.WriteStringValue);
             WriteList(json, "keys", report.Facts.Keys, key => WriteKey(json, report, key));
             json.WriteNumber("storageCutover", report.Facts.StorageCutover);
             json.WriteNumber("raftCutover", report.Facts.RaftCutover);

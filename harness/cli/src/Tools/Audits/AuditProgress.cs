@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Disks.Audits;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -17,17 +16,18 @@ internal sealed class AuditProgress(AuditRequest request)
     private readonly List<CheckResult> _results = [];
 
     private AuditReport _report = new(
-        request, [], new RunRecord { History = new History([]) }, new DiskFacts(0, 0, [], 0, 0, []), new RunVerdict([]));
+        request, [], new RunRecord { History = new History([]) }, new DiskFacts(0, 0, [], 0, 0, []),
+        new RunVerdict([]), []);
 
     private string _stage = Reading;
 
     public static bool IsOutOfMemory(Exception e) => e is OutOfMemoryException
         || (e is AggregateException several && several.InnerExceptions.Any(IsOutOfMemory));
 
-    public void Begin(ImmutableArray<(Capture Capture, DiskImage Image)> captures, RunRecord run, DiskFacts facts)
+    public void Begin(Captures captures, RunRecord run, DiskFacts facts)
     {
         lock (_lock)
-            _report = new AuditReport(request, captures, run, facts, new RunVerdict([]));
+            _report = new AuditReport(request, captures.All, run, facts, new RunVerdict([]), captures.LeftOut);
     }
 
     /// <summary>Runs one checker and records its result. Running out of memory does not stop later checkers.</summary>
@@ -58,7 +58,7 @@ internal sealed class AuditProgress(AuditRequest request)
     public AuditReport Report()
     {
         lock (_lock)
-            return new AuditReport(request, _report.Captures, _report.Run, _report.Facts, new RunVerdict([.. _results]));
+            return new(request, _report.Captures, _report.Run, _report.Facts, new([.. _results]), _report.LeftOut);
     }
 
     private CheckResult OutOfMemory() =>

@@ -9,17 +9,22 @@ namespace Elastickv.Jepsen.Cli.Tools.Audits;
 /// <summary>The result of a disk audit, which <see cref="AuditText"/> or <see cref="AuditJson"/> prints.</summary>
 /// <param name="Run">The checkers' input.</param>
 /// <param name="Facts">The rollout state inferred from the disks.</param>
+/// <param name="LeftOut">The paths beside the nodes' folders, which were not searched.</param>
 internal sealed record AuditReport(
     AuditRequest Request,
     ImmutableArray<(Capture Capture, DiskImage Image)> Captures,
     RunRecord Run,
     DiskFacts Facts,
-    RunVerdict Verdict)
+    RunVerdict Verdict,
+    ImmutableArray<string> LeftOut)
 {
     public ImmutableArray<FindingGroup> Violations { get; } = FindingGroup.Of(All(Verdict).Where(finding => !finding.IsDoubt));
 
     /// <summary>The inconclusive findings, grouped by kind.</summary>
     public ImmutableArray<FindingGroup> Doubts { get; } = FindingGroup.Of(All(Verdict).Where(finding => finding.IsDoubt));
+
+    /// <summary>The number of known values that the stores must not have in cleartext.</summary>
+    public int SecretValues => StoredValuesChecker.ListSecret(Run).Count();
 
     /// <summary>Descriptions of the checks that were skipped for lack of input.</summary>
     public IEnumerable<string> NotAsked
@@ -29,8 +34,11 @@ internal sealed record AuditReport(
             if (Captures.IsEmpty)
                 yield break;
             if (Request.Canaries is null)
-                yield return "Whether values are in cleartext: the disks were searched only for encryption keys. Pass "
-                    + "the written values with --canaries.";
+                yield return "Whether values are in cleartext: the disks were searched only for encryption keys. Write "
+                    + "values with populate, and pass them with --canaries.";
+            else if (SecretValues == 0)
+                yield return "Whether values are in cleartext: none of --canaries was written with encryption on. "
+                    + "Run populate after both cutovers.";
             else if (Request.HasPartialCanaries)
                 yield return "Whether rows hold what clients wrote: the values are only a sample.";
             else if (Run.Canaries.All(canary => canary.Operation is null))

@@ -5,6 +5,9 @@ namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
 internal sealed record AuditRequest
 {
+    /// <summary>A folder in which to find the nodes' disks, which come before <see cref="Disks"/>.</summary>
+    public string? Folder { get; init; }
+
     /// <summary>Folders, archives and files of nodes, in the order of the command line.</summary>
     public required ImmutableArray<NodePath> Disks { get; init; }
 

@@ -76,6 +76,7 @@ internal static class AuditRun
             PhasesReached = phases,
             Kek = kek,
             OutputIsInScope = request.OutputIsInScope,
+            HasEncryptedControl = !canaries.Any(canary => canary.Phase == Phase.Phase0),
         };
         if (request.KeyService is { } service)
             run = run with { ServiceKeys = UnwrappedKeys.UnwrapAsync(service, run.Disks).GetAwaiter().GetResult() };
@@ -88,8 +89,8 @@ internal static class AuditRun
                     + "this cluster.");
         if (phases.IsEmpty)
             run = run with { PhasesReached = facts.Phases };
-        progress.Begin(captures.All, run, facts);
-        foreach (var checker in DiskAudit.Checkers)
+        progress.Begin(captures, run, facts);
+        foreach (var checker in canaries.IsEmpty ? DiskAudit.Checkers : DiskAudit.Checkers.Add(new StoredValuesChecker()))
             progress.RunChecker(checker, run, cancellationToken);
     }
 

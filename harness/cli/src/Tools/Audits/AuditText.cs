@@ -36,7 +36,10 @@ internal static class AuditText
 
     private static string Headline(AuditReport report) => report.Verdict.Verdict switch
     {
-        Verdict.Valid => "VALID: every check ran and found no violation.",
+        Verdict.Valid when report.SecretValues == 0 =>
+            "VALID: no violation was found, but no value was searched for that must be encrypted.",
+        Verdict.Valid => Invariant($"VALID: no violation was found, with {report.SecretValues} known values")
+            + (report.NotAsked.Any() ? ", but some checks lacked input." : "."),
         Verdict.Invalid => Invariant($"INVALID: {Kinds(report.Violations.Length)} on {Nodes(report)}."),
         _ => "UNKNOWN: no violation was found, but some checks have no result.",
     };
@@ -79,6 +82,10 @@ internal static class AuditText
     {
         foreach (var (capture, image) in report.Captures)
             yield return Invariant($"{image.QualifiedNode,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
+        if (!report.LeftOut.IsEmpty)
+            yield return $"left out  {string.Join(", ", report.LeftOut.Take(MaxFindings))}"
+                + (report.LeftOut.Length > MaxFindings ? Invariant($" and {report.LeftOut.Length - MaxFindings} more") : "")
+                + "; --disk adds a path to a node";
         yield return string.Create(
             CultureInfo.InvariantCulture,
             $"searched  {report.GetCounter("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for "

@@ -23,14 +23,21 @@ internal sealed class Captures : IDisposable
 
     public ImmutableArray<(Capture Capture, DiskImage Image)> All { get; private set; } = [];
 
+    /// <summary>The paths in the request's folder that belong to no node, and so are not searched.</summary>
+    public ImmutableArray<string> LeftOut { get; private set; } = [];
+
     /// <exception cref="BadInputException">A path or process cannot be read, or holds nothing of a node.</exception>
     public static Captures Read(AuditRequest request, CancellationToken stop)
     {
         var captures = new Captures(new DiskPaths(request.UnpackedBytes, stop));
         try
         {
-            RejectDuplicates(request.Disks);
-            foreach (var disk in request.Disks)
+            var found = request.Folder is { } folder ? NodeFolders.Find(folder, stop) : NodeFolders.None;
+            RejectDuplicates([.. found.Disks, .. request.Disks]);
+            string?[] given = [request.Kek, request.Canaries, .. request.Disks.Select(disk => disk.Path)];
+            captures.LeftOut = [.. found.Others.ExceptBy(
+                given.OfType<string>().Select(Path.GetFullPath), Path.GetFullPath, StringComparer.Ordinal)];
+            foreach (var disk in found.Disks.AddRange(request.Disks))
                 captures.Add(disk.Node, captures._paths.Open("--disk", disk));
             foreach (var process in request.Processes)
                 captures.AddDeleted(process);

@@ -1,4 +1,6 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Cli.Tools.Instrumenting;
@@ -13,6 +15,8 @@ namespace Elastickv.Jepsen.Cli.Tools.Instrumenting;
 /// <param name="Arguments">The flags and the package of <c>go build</c>.</param>
 internal sealed record GoBuild(string Source, string Output, string Skip, IReadOnlyList<string> Arguments)
 {
+    public const string PlainCommand = "go build";
+
     private const string Resources = "instrumenter/";
     private const string InstallGo = "install Go 1.21 or later, and put it on the PATH";
 
@@ -20,7 +24,6 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
     [
         ("o", "name the binary with --output"),
         ("C", "name the folder with --source"),
-        ("overlay", "leave it out, because the points are an overlay"),
     ];
 
     /// <summary>
@@ -33,31 +36,56 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
         ["GOFLAGS"] = "",
     };
 
+    /// <summary>The shell command that stands for <c>go build</c>.</summary>
+    public string Command { get; init; } = PlainCommand;
+
+    /// <summary>The variables of every call of Go, as <c>NAME=VALUE</c>.</summary>
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
+    /// <summary>Whether the checkout's tools are built too, without points, where other commands look for them.</summary>
+    public bool HasTools { get; init; }
+
     /// <exception cref="BadInputException">There is no Go, or the program cannot be built.</exception>
     public async Task RunAsync(TextWriter output, CancellationToken stop)
     {
         Validate();
         using var work = TemporaryFolder.Create("instrument");
-        var scratch = new Dictionary<string, string>(StringComparer.Ordinal) { ["GOTMPDIR"] = work.Path };
+        List<KeyValuePair<string, string>> variables = [.. Variables.Select(ParseVariable), new("GOTMPDIR", work.Path)];
         var instrumenter = Path.Combine(work.Path, "instrumenter");
         var sources = await ExtractAsync(work.Path, stop);
-        output.WriteLine($"instrumenting {ErrorLine.Of(Path.GetFullPath(Source))}");
+        output.WriteLine($"instrumenting {ErrorLine.Of(Path.GetFullPath(Source))} for {ErrorLine.Of(Command)}");
         await using var waiting = Heartbeat.Start("building", output, seconds: 15);
 
         // The checkout's go.mod chooses the toolchain, whose parser knows the syntax of the checkout.
-        var compiled = await new ExternalTool("go", Source, InstallGo) { Variables = [.. Host, .. scratch] }
+        var compiled = await new ExternalTool("go", Source, InstallGo) { Variables = [.. variables, .. Host] }
             .RunAsync(["build", "-o", instrumenter, .. sources], _ => { }, stop);
         if (compiled is not null)
             throw new BadInputException($"go cannot compile the instrumenter ({compiled}): {InstallGo}.");
         var failure = await new ExternalTool(instrumenter, Source, "set TMPDIR to a folder that allows programs")
         {
-            Variables = [.. scratch],
+            Variables = variables,
         }.RunAsync(
-            [work.Path, Path.GetFullPath(Output), Skip, .. Arguments],
+            [work.Path, Path.GetFullPath(Output), Skip, Command, .. Arguments],
             line => output.WriteLine(ErrorLine.Of(line)),
             stop);
         if (failure is not null)
             throw new BadInputException($"{failure}.");
+        foreach (var tool in HasTools ? [AdminTool.Name, SnapshotTool.Name] : (string[])[])
+            await BuildToolAsync(tool, new ExternalTool("go", Source, InstallGo) { Variables = variables }, stop);
+    }
+
+    private static KeyValuePair<string, string> ParseVariable(string text) =>
+        text.Split('=', 2) is [[_, ..] name, var value]
+            ? new(name, value)
+            : throw new BadInputException($"--go-env {text} is not a variable: write NAME=VALUE.");
+
+    private async Task BuildToolAsync(string tool, ExternalTool go, CancellationToken stop)
+    {
+        var package = $"./{RepositoryPaths.Tools}/{tool}";
+        var binary = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(Output))!, tool);
+        if (Directory.Exists(Path.Combine(Source, package))
+            && await go.RunAsync(["build", "-o", binary, package], _ => { }, stop) is { } failure)
+            throw new BadInputException($"go cannot build {package} ({failure}): correct it, or leave out --tools.");
     }
 
     /// <summary>Extracts the instrumenter's embedded sources and returns its top-level Go files.</summary>

@@ -1,13 +1,14 @@
 // The instrumenter of elastickv-jepsen instrument. It builds the program in the current folder with a point before
 // every statement, through go build -overlay. Progress goes to standard output, and an error to standard error.
 //
-//	usage: instrumenter WORK OUTPUT SKIP [ARGUMENTS OF GO BUILD]
+//	usage: instrumenter WORK OUTPUT SKIP COMMAND [ARGUMENTS OF GO BUILD]
 //
 // WORK is a scratch folder that holds runtime/points.go. SKIP matches the files to leave alone, unless it is empty.
+// COMMAND is "go build", or a shell command that stands for it. A script may call go with flags and an overlay of its
+// own, so this program takes the place of go on the command's PATH, and adds the points to the build of OUTPUT.
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,184 +16,90 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
-	"strings"
+	"syscall"
 )
 
-// Each build shows the errors of one more layer of packages.
-const maxBuilds = 10
+// The variable through which the instrumenter hands its job to the copy that stands for go.
+const jobVariable = "JEPSEN_INSTRUMENT"
 
-var compilerError = regexp.MustCompile(`(?m)^(.+\.go):\d+(?::\d+)?: (.*)$`)
-
-// Go ignores the overlay in covered packages, so their points would never fire.
-var coverFlag = regexp.MustCompile(`^--?(cover|covermode|coverpkg)(=|$)`)
-
-type module struct {
-	Path, Dir, Version string
-	Main               bool
-	Replace            *module
+type job struct {
+	Work, Output, Skip string
+	// Go is the real go command.
+	Go string
 }
 
-// isLocal reports whether the module is a folder of the user's, through go.work or a replace directive.
-func (m *module) isLocal() bool {
-	return m != nil && (m.Main || m.Replace != nil && m.Replace.Version == "")
-}
-
-func (m module) importPath(folder string) string {
-	if m.Path == "std" {
-		return folder
-	}
-	return m.Path + "/" + folder
-}
-
-type listedPackage struct {
-	Dir               string
-	GoFiles, CgoFiles []string
-	Module            *module
-}
+// result is the file with the error of the build of the output. It is empty after a success.
+func (j job) result() string { return filepath.Join(j.Work, "result") }
 
 func main() {
-	if err := run(os.Args[1], os.Args[2], os.Args[3], os.Args[4:]); err != nil {
+	var err error
+	if filepath.Base(os.Args[0]) == "go" {
+		err = standInForGo(os.Args[1:])
+	} else {
+		err = runCommand(job{Work: os.Args[1], Output: os.Args[2], Skip: os.Args[3]}, os.Args[4], os.Args[5:])
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(work, output, skip string, arguments []string) error {
-	skipped, err := regexp.Compile(skip)
-	if err != nil {
+func runCommand(j job, line string, arguments []string) (err error) {
+	if _, err := regexp.Compile(j.Skip); err != nil {
 		return fmt.Errorf("--skip is not a regular expression: %w", err)
 	}
-	if err := refuseCoverage(arguments); err != nil {
+	if j.Go, err = exec.LookPath("go"); err != nil {
 		return err
 	}
-	source, names, err := listFiles(arguments)
+	bin := filepath.Join(j.Work, "bin")
+	if err := errors.Join(os.Mkdir(bin, 0o755), os.Symlink(os.Args[0], filepath.Join(bin, "go"))); err != nil {
+		return err
+	}
+	text, err := json.Marshal(j)
 	if err != nil {
 		return err
 	}
-	names = slices.DeleteFunc(names, func(name string) bool { return skip != "" && skipped.MatchString(name) })
-	leftOut := map[string]string{}
-	var log []byte
-	for builds := 0; builds < maxBuilds; builds++ {
-		built, err := writeOverlay(work, source, names, leftOut)
-		if err != nil {
-			return err
-		}
-		if built.points == 0 {
-			break
-		}
-		fmt.Printf("building with %d points in %d files\n", built.points, len(built.files))
-		build := append([]string{"build", "-overlay", built.path(), "-o", output}, arguments...)
-		if log, err = exec.Command("go", build...).CombinedOutput(); err == nil {
-			warn(names, leftOut)
-			return nil
-		}
-		if !leaveOutFailed(built, string(log), leftOut) {
-			break
-		}
-	}
-	if log == nil && len(leftOut) == 0 {
-		return errors.New("there is no statement to instrument: check the package and --skip")
-	}
-	if log == nil {
-		warn(names, leftOut)
-	}
-	fmt.Print(string(log))
-	return errors.New("the build failed, see above: check that go build works with the same arguments")
-}
-
-func refuseCoverage(arguments []string) error {
-	defaults, err := exec.Command("go", "env", "GOFLAGS").Output()
-	if err != nil {
-		return fmt.Errorf("go env failed (%w): check that go build works", err)
-	}
-	for _, word := range append(strings.Fields(string(defaults)), arguments...) {
-		if match := coverFlag.FindStringSubmatch(word); match != nil {
-			return fmt.Errorf("-%s cannot be passed to go build, nor be in GOFLAGS: "+
-				"leave it out; a campaign writes a coverage profile from the points", match[1])
-		}
+	command := exec.Command("/bin/sh", append([]string{"-c", line + ` "$@"`, "sh", "-o", j.Output}, arguments...)...)
+	command.Env = append(os.Environ(), jobVariable+"="+string(text), "PATH="+bin+":"+os.Getenv("PATH"))
+	command.Stdout, command.Stderr = os.Stdout, os.Stdout
+	failure := command.Run()
+	result, unread := os.ReadFile(j.result())
+	switch {
+	case len(result) > 0:
+		return errors.New(string(result))
+	case failure != nil:
+		return fmt.Errorf("the build command failed (%w), see above: check that it works with -o FILE", failure)
+	case unread != nil:
+		return errors.New("the build command added no points: it must pass -o FILE on to the go on its PATH")
 	}
 	return nil
 }
 
-func warn(names []string, leftOut map[string]string) {
-	for _, name := range names {
-		if reason, ok := leftOut[name]; ok {
-			fmt.Printf("warning: %s has no points: %s\n", name, reason)
-		}
+// standInForGo builds the job's output with points, and leaves every other call to the real go.
+func standInForGo(arguments []string) error {
+	var j job
+	if err := json.Unmarshal([]byte(os.Getenv(jobVariable)), &j); err != nil {
+		return fmt.Errorf("the build command has lost the variable %s: %w", jobVariable, err)
 	}
-}
-
-// leaveOutFailed adds the rewritten files that the compiler complains about, and reports whether there were any.
-func leaveOutFailed(built *overlay, log string, leftOut map[string]string) bool {
-	before := len(leftOut)
-	for _, match := range compilerError.FindAllStringSubmatch(log, -1) {
-		path, _ := filepath.Abs(match[1])
-		for _, name := range built.files {
-			if path == built.copyOf(name) || path == filepath.Join(built.module.Dir, name) {
-				leftOut[name] = "it does not compile with them: " + match[2]
-			}
-		}
+	folder, rest := cutFlag(arguments, "C")
+	output, rest := cutFlag(rest, "o")
+	if !filepath.IsAbs(output) {
+		output, _ = filepath.Abs(filepath.Join(folder, output))
 	}
-	return len(leftOut) > before
-}
-
-// listFiles returns the module of the package to build, and those of its files that the build compiles.
-func listFiles(arguments []string) (module, []string, error) {
-	packages, err := list[listedPackage](append([]string{"-deps", "-json=Dir,GoFiles,CgoFiles,Module"}, arguments...))
-	if err != nil {
-		return module{}, nil, err
+	if len(rest) == 0 || rest[0] != "build" || output != j.Output {
+		return syscall.Exec(j.Go, append([]string{j.Go}, arguments...), os.Environ())
 	}
-	modules, err := list[module]([]string{"-m", "-json"})
-	if err != nil {
-		return module{}, nil, err
+	err := os.Chdir(filepath.Clean(folder))
+	if err == nil {
+		err = j.build(rest[1:])
 	}
-	if len(packages) == 0 || len(modules) == 0 {
-		return module{}, nil, errors.New("there is no package to build: name a Go module with --source")
+	if err == nil {
+		return os.WriteFile(j.result(), nil, 0o644)
 	}
-
-	// The package to build comes last. A workspace has several modules, and the standard library's packages name none.
-	source := modules[0]
-	if own := packages[len(packages)-1].Module; own != nil {
-		source = *own
+	// The parent reports the error, after the command's own output.
+	if err := os.WriteFile(j.result(), []byte(err.Error()), 0o644); err != nil {
+		return err
 	}
-	var names []string
-	seen := map[string]bool{source.Path: true}
-	for _, listed := range packages {
-		if other := listed.Module; other.isLocal() && !seen[other.Path] {
-			seen[other.Path] = true
-			fmt.Printf("warning: %s has no points: it is another module than %s\n", other.Path, source.Path)
-		}
-		folder, err := filepath.Rel(source.Dir, listed.Dir)
-		if err != nil || !filepath.IsLocal(folder) || (listed.Module != nil && listed.Module.Path != source.Path) {
-			continue
-		}
-		for _, name := range append(listed.GoFiles, listed.CgoFiles...) {
-			names = append(names, filepath.ToSlash(filepath.Join(folder, name)))
-		}
-	}
-	slices.Sort(names)
-	return source, names, nil
-}
-
-func list[T any](arguments []string) ([]T, error) {
-	var complaint bytes.Buffer
-	command := exec.Command("go", append([]string{"list"}, arguments...)...)
-	command.Stderr = &complaint
-	listing, err := command.Output()
-	if err != nil {
-		lines := slices.DeleteFunc(strings.Split(complaint.String(), "\n"), func(line string) bool {
-			return strings.HasPrefix(line, "go: downloading")
-		})
-		return nil, fmt.Errorf("go list failed (%s): check --source and the arguments for go build", lines[0])
-	}
-	var items []T
-	for decoder := json.NewDecoder(bytes.NewReader(listing)); decoder.More(); {
-		var item T
-		if err := decoder.Decode(&item); err != nil {
-			return nil, err
-		}
-		items = append(items, item)
-	}
-	return items, nil
+	os.Exit(1)
+	return nil
 }
