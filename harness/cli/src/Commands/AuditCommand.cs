@@ -14,7 +14,7 @@ internal static class AuditCommand
             + "no nonce is reused, and the replicas agree. It contacts no node and changes nothing. Exit codes: 0 "
             + "valid, 1 invalid, 2 unknown, 254 bad input.";
 
-    private const string Details = $"""
+    private static readonly string Details = $"""
         For example, with known values, and a folder that holds the folders of all stopped nodes:
 
           {Executable.Name} populate HOST:PORT --canaries canaries.jsonl

@@ -125,8 +125,8 @@ internal sealed class InitCommand
         var pin = parsed.GetValue(_pin);
         string[] words =
         [
-            Executable.Name, "init", .. folder is "." ? [] : (string[])[folder], "--workflow", parsed.GetValue(_workflow)!,
-            .. pin is null ? [] : (string[])["--pin", pin], "--jobs",
+            Executable.Name, "init", .. folder is "." ? [] : (string[])[folder],
+            "--workflow", parsed.GetValue(_workflow)!, .. pin is null ? [] : (string[])["--pin", pin], "--jobs",
         ];
         return
         [

@@ -16,8 +16,9 @@ internal static class PopulateCommand
         + "them, so that audit can search its disks for cleartext.";
 
     private static readonly string Details = $"""
-        It writes {KnownValues.Count} random strings, list items, hash values and stream entries under new keys that begin with
-        {KnownValues.KeyPrefix}, and leaves them there. Run it once encryption is on, and before any restart that the audit should cover.
+        It writes {KnownValues.Count} random strings, list items, hash values and stream entries, and leaves them there.
+        Their keys are new, and begin with "{KnownValues.KeyPrefix}". Run it once encryption is on, and before any
+        restart that the audit should cover.
         """;
 
     public static DetailedCommand Create()
@@ -46,7 +47,7 @@ internal static class PopulateCommand
             using var writer = new CanaryWriter(stream);
             var values = new KnownValues(server, parsed.GetRequiredValue(phase), TimeProvider.System);
             writer.Append([.. await values.WriteAsync(output, stop)]);
-            output.WriteLine(ErrorLine.Of($"wrote {KnownValues.Count} values to {server}. Once the nodes have exited:"));
+            output.WriteLine($"wrote {KnownValues.Count} values to {server}. Once the nodes have exited:");
             output.WriteLine(
                 $"  {Executable.Name} audit FOLDER --kek FILE --canaries {ErrorLine.Of(ShellWords.Quote(path))}");
             return ExitCode.Valid;
@@ -77,7 +78,7 @@ internal static class PopulateCommand
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BadInputException($"cannot write --canaries {path}: {failure.Message} Name another file.", failure);
+            throw new BadInputException($"cannot write {path}: {failure.Message} Name another file.", failure);
         }
     }
 }

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
-/// <summary>The audit of a cluster that the suite did not start, and whose values all came after the cutovers.</summary>
+/// <summary>The audit of a cluster that the suite did not start, with values from after the cutovers.</summary>
 internal sealed class AuditOwnClusterTests : AuditFixture
 {
     [TestCase("a/a/wal/ a/keys.json b/b/wal/ b/keys.json mount/x/ kek", "a=a b=b", "kek mount")]
@@ -66,18 +66,21 @@ internal sealed class AuditOwnClusterTests : AuditFixture
         listener.Start();
         var server = AcceptWritesAsync(listener);
 
-        var run = await CommandLineRun.OfAsync("populate", $"{listener.LocalEndpoint}", "--canaries", InFolder("saved"));
+        var run =
+            await CommandLineRun.OfAsync("populate", $"{listener.LocalEndpoint}", "--canaries", InFolder("saved"));
 
         Assert.That(run.Code, Is.Zero, run.Error);
         Assert.That(
-            CanaryReader.ReadFile(InFolder("saved")).Select(one => $"{one.Key} {Encoding.ASCII.GetString(one.Value.Span)}"),
+            CanaryReader.ReadFile(InFolder("saved"))
+                .Select(one => $"{one.Key} {Encoding.ASCII.GetString(one.Value.Span)}"),
             Is.EqualTo(await server).And.Unique);
         Assert.That(await server, Has.Count.EqualTo(KnownValues.Count));
     }
 
     [Test]
     public async Task Populate_needs_a_port() =>
-        (await CommandLineRun.OfAsync("populate", "127.0.0.1", "--canaries", InFolder("saved"))).IsBadInput("HOST:PORT");
+        (await CommandLineRun.OfAsync("populate", "127.0.0.1", "--canaries", InFolder("saved")))
+        .IsBadInput("HOST:PORT");
 
     /// <summary>Acknowledges the commands of one client, and returns the key and the last word of each.</summary>
     private static async Task<List<string>> AcceptWritesAsync(TcpListener listener)

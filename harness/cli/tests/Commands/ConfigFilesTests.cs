@@ -86,7 +86,7 @@ internal sealed class ConfigFilesTests : IDisposable
     public void The_schemas_accept_the_shipped_examples_and_refuse_a_wrong_field()
     {
         Assert.That(Matches("campaign", CampaignFile.Example));
-        Assert.That(Matches("jepsen", ProjectTemplates.FormatProject("\"image\": \"a\"")));
+        Assert.That(Matches("jepsen", ProjectTemplates.FormatProject("\"image\": \"a\"", new("go build", []))));
         Assert.That(Matches("jepsen", """{"seed": 1}"""), Is.False);
         Assert.That(Matches("known-issues", """[{"kind": "lawful-error", "error": "a", "means": "no-leader"}]"""));
         Assert.That(Matches("known-issues", KnownIssueFile.ReadShippedText()));

@@ -18,7 +18,8 @@ internal sealed class OwnBuildTests
         code() { printf 'package %s\nfunc Name() string { return "%s" }\n' "$1" "$2" >"$3"; }
         code raft plain raft/raft.go; code raft patched raft.txt
         code wal plain ../cache/wal@v1.0.0/wal.go; code wal observed wal.txt
-        echo 'package main; import ("x.test/raft"; "x.test/wal"); func main() { print(raft.Name(), wal.Name()) }' >main.go
+        echo 'package main; import ("x.test/raft"; "x.test/wal")' >main.go
+        echo 'func main() { print(raft.Name(), wal.Name()) }' >>main.go
         cat >go.sh <<'END'
         work=$(mktemp -d -p ..); work=$(realpath "$work"); cp go.mod "$work"; ln -s "$GOMODCACHE/wal@v1.0.0" "$work/wal"
         go mod edit -modfile="$work/go.mod" -replace="x.test/wal=$work/wal"

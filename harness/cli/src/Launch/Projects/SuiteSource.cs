@@ -23,7 +23,8 @@ internal sealed partial record SuiteSource(string Repository, string Revision, s
     /// <exception cref="BadInputException">The reference or the tarball is not one of the suite.</exception>
     public static SuiteSource Read(string reference, string? tarball) =>
         Reference.Match(reference) is { Success: true } match
-            ? new(match.Groups["repository"].Value, match.Groups["revision"].Value, tarball is null ? null : Sum(tarball))
+            ? new(match.Groups["repository"].Value, match.Groups["revision"].Value,
+                tarball is null ? null : Sum(tarball))
             : throw new BadInputException(
                 $"--workflow {reference} does not name the suite on GitHub: write OWNER/REPOSITORY@REF, with a tag or "
                 + "commit.");

@@ -9,7 +9,7 @@ internal sealed class WatchedPaths(ProjectFile? project, string[] pathspecs)
     private readonly string _folder = project?.Folder ?? ".";
 
     /// <summary>Lists the pathspecs that a typing mistake or a renamed folder has left without a file.</summary>
-    /// <exception cref="BadInputException">All together match no file, so that no change would ever be tested.</exception>
+    /// <exception cref="BadInputException">They match no file, so no change would ever be tested.</exception>
     public async Task<List<string>> ListUnmatchedAsync(CancellationToken stop)
     {
         var unmatched = new List<string>();
@@ -24,7 +24,7 @@ internal sealed class WatchedPaths(ProjectFile? project, string[] pathspecs)
             : throw new BadInputException("--pull-request-paths matches no tracked file: correct it, or remove it.");
     }
 
-    /// <summary>Lists the watched files that differ from the merge base. A renamed file counts with both names.</summary>
+    /// <summary>Lists the watched files that differ from the merge base. A renamed one has both names.</summary>
     public async Task<IEnumerable<string>> ListChangedAsync(string revision, CancellationToken stop)
     {
         string[] diff = ["diff", "--name-only", "--no-renames", "--merge-base", "--end-of-options", revision, "--"];

@@ -22,7 +22,8 @@ internal sealed class WorkflowTemplate(SuiteSource suite)
         # Once the nodes were told to stop:
         - run: |
             xargs -I@ tail --pid=@ -f /dev/null <{RepositoryPaths.JobProcesses}
-            elastickv-jepsen audit {RepositoryPaths.JobFolder} --kek {RepositoryPaths.JobKek} --canaries /tmp/canaries.jsonl
+            elastickv-jepsen audit {RepositoryPaths.JobFolder} --kek {RepositoryPaths.JobKek} \
+              --canaries /tmp/canaries.jsonl
         """;
 
     private string Pin => suite.Checksum is { } line ? $"\nchecksum: {line}" : "";

@@ -90,8 +90,10 @@ internal static class AuditRun
         if (phases.IsEmpty)
             run = run with { PhasesReached = facts.Phases };
         progress.Begin(captures, run, facts);
-        foreach (var checker in canaries.IsEmpty ? DiskAudit.Checkers : DiskAudit.Checkers.Add(new StoredValuesChecker()))
+        foreach (var checker in DiskAudit.Checkers)
             progress.RunChecker(checker, run, cancellationToken);
+        if (!canaries.IsEmpty)
+            progress.RunChecker(new StoredValuesChecker(), run, cancellationToken);
     }
 
     private static ImmutableArray<Canary> ReadCanaries(string path)

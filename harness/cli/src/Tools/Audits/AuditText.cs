@@ -82,9 +82,9 @@ internal static class AuditText
     {
         foreach (var (capture, image) in report.Captures)
             yield return Invariant($"{image.QualifiedNode,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
-        if (!report.LeftOut.IsEmpty)
-            yield return $"left out  {string.Join(", ", report.LeftOut.Take(MaxFindings))}"
-                + (report.LeftOut.Length > MaxFindings ? Invariant($" and {report.LeftOut.Length - MaxFindings} more") : "")
+        if (report.LeftOut is { IsEmpty: false, Length: var count } paths)
+            yield return $"left out  {string.Join(", ", paths.Take(MaxFindings))}"
+                + (count > MaxFindings ? Invariant($" and {count - MaxFindings} more") : "")
                 + "; --disk adds a path to a node";
         yield return string.Create(
             CultureInfo.InvariantCulture,

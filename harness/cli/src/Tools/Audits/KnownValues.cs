@@ -35,7 +35,8 @@ internal sealed class KnownValues(IPEndPoint server, string phase, TimeProvider 
         while (sent.Count - refusals < Count)
         {
             var (words, bytes) = Writes[(sent.Count - refusals) % Writes.Length];
-            var (key, value) = ($"{_prefix}{sent.Count}", Base64Url.EncodeToUtf8(RandomNumberGenerator.GetBytes(bytes)));
+            var key = $"{_prefix}{sent.Count}";
+            var value = Base64Url.EncodeToUtf8(RandomNumberGenerator.GetBytes(bytes));
             var command = RespCommand.Of([words[0], key, .. words[1..]]).With(value);
             var reply = await SendAsync(client, command, stop);
             sent.Add(new Canary(phase, key, value, Acked: !reply.IsError)

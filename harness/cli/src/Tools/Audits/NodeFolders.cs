@@ -46,7 +46,8 @@ internal sealed record NodeFolders(ImmutableArray<NodePath> Disks, ImmutableArra
                where data is [_] || Path.GetRelativePath(folder, file).Split('/', '\\').Contains(disk.Node)
                select disk with { Path = file },
         ]);
-        var others = entries.FindAll(entry => !disks.Exists(disk => Holds(disk.Path, entry) || Holds(entry, disk.Path)));
+        var others = entries.FindAll(
+            entry => !disks.Exists(disk => Holds(disk.Path, entry) || Holds(entry, disk.Path)));
         var unread = others.ToHashSet(StringComparer.Ordinal);
         return new([.. disks], [.. others.Where(entry => !unread.Contains(Path.GetDirectoryName(entry)!))]);
     }

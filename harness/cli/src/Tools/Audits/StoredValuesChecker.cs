@@ -25,7 +25,7 @@ internal sealed class StoredValuesChecker : IChecker
     {
         var secret = ListSecret(run).ToHashSet();
         var found = CarvedFile.In(run, cancellationToken)
-            .SelectMany(file => file.Envelopes.SelectMany(one => one.Values), (file, value) => (file.Image, value.Canary))
+            .SelectMany(file => file.Envelopes.SelectMany(one => one.Values), (file, one) => (file.Image, one.Canary))
             .Where(one => secret.Contains(one.Canary))
             .ToLookup(one => one.Image.QualifiedNode, one => one.Canary, StringComparer.Ordinal);
         var nodes = run.Disks.Select(image => image.QualifiedNode).Distinct(StringComparer.Ordinal).ToList();

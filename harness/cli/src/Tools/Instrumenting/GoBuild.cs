@@ -42,7 +42,7 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
     /// <summary>The variables of every call of Go, as <c>NAME=VALUE</c>.</summary>
     public IReadOnlyList<string> Variables { get; init; } = [];
 
-    /// <summary>Whether the checkout's tools are built too, without points, where other commands look for them.</summary>
+    /// <summary>Whether the checkout's tools are built too, beside the binary and without points.</summary>
     public bool HasTools { get; init; }
 
     /// <exception cref="BadInputException">There is no Go, or the program cannot be built.</exception>
@@ -53,7 +53,7 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
         List<KeyValuePair<string, string>> variables = [.. Variables.Select(ParseVariable), new("GOTMPDIR", work.Path)];
         var instrumenter = Path.Combine(work.Path, "instrumenter");
         var sources = await ExtractAsync(work.Path, stop);
-        output.WriteLine($"instrumenting {ErrorLine.Of(Path.GetFullPath(Source))} for {ErrorLine.Of(Command)}");
+        output.WriteLine(ErrorLine.Of($"instrumenting {Path.GetFullPath(Source)} for {Command}"));
         await using var waiting = Heartbeat.Start("building", output, seconds: 15);
 
         // The checkout's go.mod chooses the toolchain, whose parser knows the syntax of the checkout.
