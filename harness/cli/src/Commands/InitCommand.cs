@@ -132,7 +132,7 @@ internal sealed class InitCommand
         [
             "",
             "Three steps, each useful alone:",
-            "1. Audit your own encrypted job, in seconds. Add these steps to it:",
+            "1. Audit your own encrypted job, in seconds. Add these steps, in a matrix only to the encrypted leg:",
             .. template.AuditSteps.Split('\n').Select(line => $"      {line}"),
             "2. Test every night, for about 30 minutes. It blocks no merge.",
             Offer(WorkflowTemplate.Nightly),

@@ -28,7 +28,7 @@ internal sealed class RootHelpTests
         var everyday = (await CommandLineRun.OfAsync("campaign", "--help")).Output;
         var all = (await CommandLineRun.OfAsync("campaign", "--help-all")).Output;
 
-        Assert.That(commands.Split("Examples:")[0].Split('\n').Count(line => line.StartsWith(' ')), Is.EqualTo(10));
+        Assert.That(commands.Split("Examples:")[0].Split('\n').Count(line => line.StartsWith(' ')), Is.EqualTo(12));
         Assert.That(commands, Does.Match("Accept a finding:\n  approve .*\n  known-issue ").And.Contain("--help-all"));
         Assert.That(everyday, Does.Contain("--budget").And.Contain("--help-all").And.Not.Contain("--archive"));
         Assert.That(all, Does.Contain("--archive"));

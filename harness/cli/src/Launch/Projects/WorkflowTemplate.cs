@@ -21,7 +21,7 @@ internal sealed class WorkflowTemplate(SuiteSource suite)
         - run: elastickv-jepsen populate {RepositoryPaths.JobRedis} --canaries /tmp/canaries.jsonl
         # Once the nodes were told to stop:
         - run: |
-            xargs -I@ tail --pid=@ -f /dev/null <{RepositoryPaths.JobProcesses}
+            timeout 120 xargs -I@ tail --pid=@ -f /dev/null <{RepositoryPaths.JobProcesses}
             elastickv-jepsen audit {RepositoryPaths.JobFolder} --kek {RepositoryPaths.JobKek} \
               --canaries /tmp/canaries.jsonl
         """;

@@ -79,11 +79,12 @@ internal sealed record NodeFolders(ImmutableArray<NodePath> Disks, ImmutableArra
         Path.GetFileName(entry) is DataPaths.Wal or DataPaths.Store && Directory.Exists(entry);
 
     /// <summary>Returns the node's data folder, which with several Raft groups is the one above theirs.</summary>
-    private static string FindNode(string data) =>
-        Path.GetDirectoryName(data)! is var parent
-        && Path.GetFileName(parent).StartsWith(DataPaths.GroupPrefix, StringComparison.Ordinal)
-            ? Path.GetDirectoryName(parent)!
-            : parent;
+    private static string FindNode(string data)
+    {
+        var parent = Path.GetDirectoryName(data)!;
+        var isGroup = Path.GetFileName(parent).StartsWith(DataPaths.GroupPrefix, StringComparison.Ordinal);
+        return isGroup ? Path.GetDirectoryName(parent)! : parent;
+    }
 
     private static string NameOf(string data) =>
         Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(data)));
