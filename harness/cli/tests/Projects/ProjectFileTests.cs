@@ -143,7 +143,7 @@ internal sealed class ProjectFileTests : IDisposable
     [TestCase("git mv encryption/a.go b.go", "encryption/a.go")]
     [TestCase("mkdir jepsen-approved-changes; echo >jepsen-approved-changes/a.md", "jepsen-approved-changes/a.md")]
     [TestCase("""echo '{"pull-request-paths": ["main.go", ":!*.json"]}' >jepsen.json""", "jepsen.json")]
-    [TestCase("echo {} >jepsen.json; echo >>sqs.go; echo >>encryption/a.md", "sqs.go jepsen.json")]
+    [TestCase("echo {} >jepsen.json; echo >>sqs.go; echo >>encryption/a.md", "jepsen.json sqs.go")]
     [TestCase("""echo '{"pull-request-paths": "encription"}' >jepsen.json""", null)]
     public async Task A_change_is_tested_if_it_touches_a_listed_path_or_the_setup(string change, string? expected)
     {

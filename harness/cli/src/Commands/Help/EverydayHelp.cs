@@ -10,8 +10,6 @@ internal static class EverydayHelp
         new Dictionary<string, string[]>(StringComparer.Ordinal)
         {
             ["init"] = ["--node-binary", "--image", "--workflow", "--jobs", "--pin"],
-            ["populate"] = ["--canaries", "--phase"],
-            ["audit"] = ["--kek", "--canaries", "--disk", "--json"],
             ["rollout"] =
                 ["--node-binary", "--image", "--seed", "--time-limit", "--faults", "--workload", "--plan", "--against"],
             ["scenario"] = ["--node-binary", "--image", "--seed", "--repeat", "--against", "--dry-run"],
