@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters.Builds;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </param>
 internal sealed record AdminTool(string Program, bool IsSubcommand)
 {
-    public const string Name = "elastickv-admin";
+    public const string Name = ToolCommands.Admin;
 
     /// <summary>
     /// Locates the tool: the path given by the user, else the node binary if it has the commands, else

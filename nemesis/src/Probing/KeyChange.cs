@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
@@ -39,10 +40,10 @@ internal sealed record KeyChange(
             return Create(
                 new(EncryptionEntryKind.Bootstrap, [.. writers]) { Storage = storage, Raft = raft },
                 storage.Id,
-                [
-                    action, .. Describe("storage", storage), .. Describe("raft", raft),
-                    .. cluster.Nodes.Select(node => $"--discover-from={node.Admin}"),
-                ]);
+                ToolCommands.Bootstrap(
+                    Describe(storage),
+                    Describe(raft),
+                    cluster.Nodes.Select(node => ToolCommands.Discover($"{node.Admin}"))));
         }
 
         var state = await prober.Scene.Control.GetSidecarStateAsync(leader, timeout, stop);
@@ -53,25 +54,24 @@ internal sealed record KeyChange(
             FullNodeId = FullNodeId.Of(leader.Id),
             LocalEpoch = state.WriterRegistryForCaller.GetValueOrDefault(active),
         };
-        string[] proposer = [$"--proposer-node-id={self.FullNodeId}", $"--proposer-local-epoch={self.LocalEpoch}"];
+        var enable = ToolCommands.Enable(isRaft, self.FullNodeId, $"{self.LocalEpoch}");
         var key = cluster.CreateKey(isRaft ? NextRaft : NextStorage);
         var rotation = new KeyChangeCall(EncryptionEntryKind.Rotation, [self]);
         return action switch
         {
             RolloutAction.EnableStorageEnvelope =>
-                Create(new(EncryptionEntryKind.EnableStorageEnvelope, [self]), active, [action, .. proposer]),
+                Create(new(EncryptionEntryKind.EnableStorageEnvelope, [self]), active, enable),
             RolloutAction.EnableRaftEnvelope =>
-                Create(new(EncryptionEntryKind.EnableRaftEnvelope, [self]), active, [action, .. proposer]),
+                Create(new(EncryptionEntryKind.EnableRaftEnvelope, [self]), active, enable),
             _ => Create(
                 isRaft ? rotation with { Raft = key } : rotation with { Storage = key },
                 key.Id,
-                ["rotate-dek", $"--purpose={(isRaft ? "raft" : "storage")}", .. Describe("new", key), .. proposer]),
+                ToolCommands.Rotate(isRaft, Describe(key), self.FullNodeId, $"{self.LocalEpoch}")),
         };
 
-        KeyChange Create(KeyChangeCall call, uint id, ImmutableArray<string> command) =>
-            new(call.Kind, id, command, async port => (await call.SendAsync(port, timeout, stop)).Index);
+        KeyChange Create(KeyChangeCall call, uint id, string[] command) =>
+            new(call.Kind, id, [.. command], async port => (await call.SendAsync(port, timeout, stop)).Index);
     }
 
-    private static string[] Describe(string role, DataKey key) =>
-        [$"--{role}-dek-id={key.Id}", $"--wrapped-{role}-dek={Convert.ToBase64String(key.Wrapped.Span)}"];
+    private static (uint, string) Describe(DataKey key) => (key.Id, Convert.ToBase64String(key.Wrapped.Span));
 }

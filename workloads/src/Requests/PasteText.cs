@@ -12,7 +12,7 @@ internal static class PasteText
     /// <summary>
     /// The shell expression for the node's URL. It fails if unset, so that a pasted command never reaches real AWS.
     /// </summary>
-    private const string Endpoint = "\"${ENDPOINT:?}\"";
+    public const string Endpoint = "\"${ENDPOINT:?}\"";
 
     /// <summary>The maximum length of JSON passed as a shell argument, safely within Linux's 128 KiB limit.</summary>
     private const int MaxArgument = 30_000;

@@ -22,7 +22,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// <summary>
     /// A sleep that lets background work finish, so that a replay does not depend on which build is faster.
     /// </summary>
-    private static readonly Request Pause = new(Request.Sleep, "1500");
+    public static readonly Request Pause = new(Request.Sleep, "1500");
 
     private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(60), MaxShrinking = TimeSpan.FromMinutes(2);
 
@@ -61,11 +61,15 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     /// <summary>Whether the candidate exits or hangs, so that further clusters would mostly wait for it.</summary>
     private bool HasFailedNode => Judge.HasFailedNode(pair) || _found.Exists(one => EndsCandidate(one.Suspect));
 
+    public static bool ChangesState(Reply reply) =>
+        !AdminRow.IsCall(reply.Sent) || (!AdminRow.IsRead(reply.Sent) && !reply.IsError);
+
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
         var (began, sections) =
             (time.GetTimestamp(), AdminSequence.List(table, new SeededRandom(report.Seed), SendsAll));
         var (done, reached, late) = (0, 0, 0);
+        await Examples.SendAsync(pair, [table], stop);
         foreach (var section in sections)
         {
             var isDue = !section.IsOptional || SendsAll || (SendsStarts && section.Tier == SectionTier.More);
@@ -102,9 +106,6 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     private static bool EndsCandidate(Suspect suspect) => suspect is { Actual.IsLost: true, EndsBoth: false };
 
-    private static bool ChangesState(Reply reply) =>
-        !AdminRow.IsCall(reply.Sent) || (!AdminRow.IsRead(reply.Sent) && !reply.IsError);
-
     /// <summary>Checks whether a change of state succeeded on only one build.</summary>
     private static bool Diverges(Suspect suspect) => suspect.Forks && !AdminRow.IsRead(suspect.Actual.Sent);
 
@@ -126,7 +127,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             ? SuspectList.CoverAllFields(same.Select(one => one.Suspect), suspect)
             : !ListItems(suspect).Except(same.SelectMany(one => ListItems(one.Suspect)), StringComparer.Ordinal).Any());
 
-        static IEnumerable<string> ListItems(Suspect one) => ReplyChange.CreateLine(one, again: null).Items;
+        static IEnumerable<string> ListItems(Suspect one) => ReplyChange.ListItems(one, again: null);
     }
 
     private IEnumerable<string> ListOddLines(int minClusters) =>

@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>Finds out whether the example of each approved reply still shows its change. It is thread-safe.</summary>
 /// <remarks>
-/// The requests that a line holds are sent first. A line without them, such as that of an admin call, can only be
-/// recognized when the tables happen to send its last request.
+/// The requests that a line holds are sent first. A line without them, such as that of an admin call's refusal, can
+/// only be recognized when the tables happen to send its last request.
 /// </remarks>
 internal sealed partial class ApprovedExamples(ImmutableArray<ApprovalLine> lines)
 {
@@ -64,7 +64,8 @@ internal sealed partial class ApprovedExamples(ImmutableArray<ApprovalLine> line
     };
 
     private static bool Shows(ApprovalLine line, Suspect example) => example.Trial.Differs(example.At)
-        && (line.Direction is not (Direction.Looser or Direction.Stricter) || example.Direction == line.Direction);
+        && (line.Direction is not (Direction.Looser or Direction.Stricter) || example.Direction == line.Direction)
+        && (line.Protocol != RequestTable.Admin || ReplyChange.CreateLine(example, again: null).Digest == line.Digest);
 
     /// <summary>Leaves out what varies between comparisons: the namespace, and the digest of a long request.</summary>
     private static string Generalize(string example) =>

@@ -100,7 +100,7 @@ internal sealed class DifferenceJudge
             SharedExit = suspect.EndsBoth ? KnownExits.FormatSignature(suspect.Actual.Exit!) : null,
             Direction = line?.Direction ?? Direction.Broken,
             Subject = line?.Subject,
-            Items = line?.Items ?? [],
+            Items = line is null ? [] : ReplyChange.ListItems(suspect, again),
             Approval = line is null or { Direction: Direction.New } ? null : $"{line}",
             Reproduction = suspect.NeedsPast ? null
                 : !suspect.Opinion.IsCure

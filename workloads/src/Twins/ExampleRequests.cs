@@ -2,11 +2,13 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Keeps a client's requests in an approval's line, so that every comparison can send them again.</summary>
+/// <summary>Keeps an example's requests in an approval's line, so that every comparison can send them again.</summary>
 internal static class ExampleRequests
 {
     private const int MaxLength = 20_000;
@@ -19,13 +21,13 @@ internal static class ExampleRequests
         RespectNullableAnnotations = true,
     };
 
-    /// <summary>Returns null for admin calls and optional settings, which need clusters of their own.</summary>
+    /// <summary>Returns null for optional settings, which need clusters of their own.</summary>
     public static string? Format(RequestSequence sequence)
     {
-        if (sequence.Table.Protocol == RequestTable.Admin || sequence.Route.Setting is not null)
+        if (sequence.Route.Setting is not null)
             return null;
         var rows = sequence.Requests.Select(one => new Row(
-            one.Operation,
+            one.Port == (1, 1) ? one.Operation : $"{one.Operation}:n{one.Port.Node}:{one.Port.Group}",
             one.Arguments,
             one.Varies,
             one.MayFail,
@@ -59,6 +61,13 @@ internal static class ExampleRequests
                 Inside = row.Inside,
                 Batch = row.Batch,
             });
+            if (table.Protocol == RequestTable.Admin)
+            {
+                requests = requests.Select(row =>
+                    row.IsSleep ? row : AdminRow.Parse(table, row, Placeholders.FillSample(row).Arguments));
+                _ = requests.Aggregate(default(Life), AdminRow.Continue);
+            }
+
             return new(table, [.. requests]) { Route = Route.Parse(example.Route) with { Ranges = example.Ranges } };
         }
         catch (Exception error) when (error is JsonException or FormatException)

@@ -1,15 +1,17 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts.Rulings;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>Says what an approval of a changed reply must name.</summary>
 /// <remarks>
-/// Every item holds the base's side of the change, or an input that only one build refuses. A client's input is named
-/// only by its error, so such a line counts only while its <see cref="ExampleRequests"/> show the change.
+/// An admin call's changed reply is named by its fields. Any other item holds the base's side of the change, or an
+/// input that only one build refuses. A line counts only while its <see cref="ExampleRequests"/> show the change.
 /// </remarks>
 internal static class ReplyChange
 {
@@ -20,29 +22,40 @@ internal static class ReplyChange
     public static ApprovalLine CreateLine(Suspect suspect, Reply? again)
     {
         var (protocol, sent) = (suspect.Sequence.Table.Protocol, suspect.Actual.Sent);
-        var (direction, isRejected) = (suspect.Direction, suspect.Severity != Severity.Change);
-
-        // A wrong reply is never new or just reworded, and no wider line may cover it.
-        if (isRejected && direction is Direction.New or Direction.Reworded)
-            direction = Direction.Changed;
-
-        // If the contents differ, the request that shows it has not changed at all.
-        if (suspect.Writer is { } writer && writer != sent.Operation && direction is not Direction.Reworded)
-            direction = Direction.Changed;
+        var (direction, items, isRejected) = (Direct(suspect), ListItems(suspect, again), IsRejected(suspect));
         var subject = direction == Direction.Reworded ? ""
             : $"{protocol} {suspect.Writer ?? sent.Operation}{(isRejected ? TwinDifference.Rejected : "")}";
-        IEnumerable<string> items = direction switch
+        var (example, name) = (suspect.Sequence.Take(suspect.At + 1), NameExample(protocol, sent));
+        if (again?.Matches(suspect.Actual) == false || NameFields(suspect) is not [_, ..] fields)
+        {
+            var old = ReplyFilter.EraseIds(suspect.Expected.Text);
+            return ApprovalLine.Create(direction, subject, items, name, old) with
+            {
+                Requests = suspect.NeedsPast || protocol == RequestTable.Admin ? null : ExampleRequests.Format(example),
+            };
+        }
+
+        // The digest holds both builds' values, so the line ends when either build gives others in the example.
+        var steps = example.Requests[..^1].Where((_, at) => AdminComparison.ChangesState(suspect.Trial.Baseline[at]));
+        return ApprovalLine.Create(direction, subject, fields, name, string.Join(' ', items)) with
+        {
+            Requests = ExampleRequests.Format(
+                example with { Requests = [.. steps, AdminComparison.Pause, example.Requests[^1]] }),
+        };
+    }
+
+    /// <summary>Lists what differs, with its values. A line that names all of these approves this very reply.</summary>
+    /// <inheritdoc cref="CreateLine" path="/param"/>
+    public static ImmutableArray<string> ListItems(Suspect suspect, Reply? again)
+    {
+        IEnumerable<string> items = Direct(suspect) switch
         {
             Direction.Reworded => [suspect.Words],
-            Direction.New => [sent.Operation],
-            Direction.Looser or Direction.Stricter when !isRejected => [NameInput(suspect)],
+            Direction.New => [suspect.Actual.Sent.Operation],
+            Direction.Looser or Direction.Stricter when !IsRejected(suspect) => [NameInput(suspect)],
             _ => ListFields(suspect, again).Select(field => field + NameContext(suspect)),
         };
-        var old = ReplyFilter.EraseIds(suspect.Expected.Text);
-        return ApprovalLine.Create(direction, subject, items, NameExample(protocol, sent), old) with
-        {
-            Requests = suspect.NeedsPast ? null : ExampleRequests.Format(suspect.Sequence.Take(suspect.At + 1)),
-        };
+        return [.. items.Select(ApprovalLine.Clean).Distinct(StringComparer.Ordinal)];
     }
 
     public static string NameExample(string protocol, Request sent) =>
@@ -51,6 +64,39 @@ internal static class ReplyChange
     /// <summary>Checks whether a difference is that the candidate's reply varies.</summary>
     public static bool Varies(TwinDifference difference) =>
         difference.Items.Any(item => item.Contains(VariesIn, StringComparison.Ordinal));
+
+    private static bool IsRejected(Suspect suspect) => suspect.Severity != Severity.Change;
+
+    /// <summary>
+    /// Names the fields in which an admin call's replies or errors differ. It is empty for any other change, and for
+    /// other calls, whose replies are stored data.
+    /// </summary>
+    private static List<string> NameFields(Suspect suspect)
+    {
+        var (old, now, table) = (suspect.Expected, suspect.Actual, suspect.Sequence.Table);
+        var call = now.Sent.Operation;
+        return (Direct(suspect), old.Value, now.Value) switch
+        {
+            _ when IsRejected(suspect) || table.Protocol != RequestTable.Admin
+                || !call.Contains("Admin.", StringComparison.Ordinal) => [],
+            (Direction.Changed, JsonObject one, JsonObject other) when old.IsSuccess && now.IsSuccess =>
+                [.. FieldItems.List(one[ReplyJson.Body], other[ReplyJson.Body], path => table.Has("keys", path))],
+            (Direction.Reworded, _, _) => Rewording.ListChangedNumbers(old.Text, now.Text)
+                .ConvertAll(name => $"{call} names another {name} in \"{Clip(suspect.Guard)}\""),
+            _ => [],
+        };
+    }
+
+    private static Direction Direct(Suspect suspect) => suspect.Direction switch
+    {
+        // A wrong reply is never new or just reworded, and no wider line may cover it.
+        Direction.New or Direction.Reworded when IsRejected(suspect) => Direction.Changed,
+
+        // If the contents differ, the request that shows it has not changed at all.
+        not Direction.Reworded when suspect.Writer is { } writer && writer != suspect.Actual.Sent.Operation =>
+            Direction.Changed,
+        var direction => direction,
+    };
 
     /// <summary>
     /// Names an admin call with its port and its cluster's state. Clients' requests are generated, so that no two

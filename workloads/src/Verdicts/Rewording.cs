@@ -32,6 +32,20 @@ internal static class Rewording
         return string.Join(' ', Split(error).Where(word => !IsValue(word, echoed)));
     }
 
+    /// <summary>Lists the word before each changed number. It is empty if the errors differ in more.</summary>
+    public static List<string> ListChangedNumbers(string old, string now)
+    {
+        var (before, after) = (Split(old), Split(now));
+        var places = Enumerable.Range(0, before.Length == after.Length ? before.Length : 0)
+            .Where(at => before[at] != after[at]).ToList();
+        return places.TrueForAll(at => at > 0 && IsNumber(before[at]) && IsNumber(after[at])
+            && before[at].Split('=').SkipLast(1).SequenceEqual(after[at].Split('=').SkipLast(1)))
+            ? places.ConvertAll(at => before[at].Split('=') is [var name, _] ? name : before[at - 1])
+            : [];
+
+        static bool IsNumber(string word) => char.IsAsciiDigit(word.Split('=')[^1].FirstOrDefault());
+    }
+
     private static bool IsValue(string word, HashSet<string> echoed) => word.Any(char.IsDigit) || echoed.Contains(word);
 
     private static bool IsHttpStatus(string word) => word is ['4' or '5', >= '0' and <= '3', >= '0' and <= '9'];

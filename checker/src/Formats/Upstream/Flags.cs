@@ -6,6 +6,7 @@ internal static class Flags
     public const string Enabled = "encryption-enabled", SidecarPath = "encryptionSidecarPath";
     public const string KekFile = "kekFile", KekUri = "kekUri", RotateOnStartup = "encryption-rotate-on-startup";
 
+    public const string Id = "raftId";
     public const string Bootstrap = "raftBootstrap", BootstrapMembers = "raftBootstrapMembers";
     public const string Groups = "raftGroups", GroupPeers = "raftGroupPeers", ShardRanges = "shardRanges";
 

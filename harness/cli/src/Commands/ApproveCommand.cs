@@ -17,11 +17,11 @@ namespace Elastickv.Jepsen.Cli.Commands;
 /// <summary><c>approve DIRECTORY</c>: writes the approvals that a stored comparison lacks.</summary>
 internal sealed class ApproveCommand
 {
-    private const string Summary = "Accept the intended changes of a stored comparison: write a file for each to the "
+    private const string Summary = "Accept the intended changes of a stored comparison: write one file to the "
         + "folder of approved changes, and remove those that have expired. It needs no node.";
 
     private const string Details = """
-        Read each new file and give its reason before you commit it.
+        Read the new file and give its reason before you commit it.
         Exit codes: 0 all changes are approved, 1 something is broken or needs an option.
         """;
 
@@ -130,7 +130,7 @@ internal sealed class ApproveCommand
         var (added, removed) = (done.Count(line => line[0] == '+'), done.Count(line => line[0] == '-'));
         var (unit, advice) = place.Folder is null
             ? ("line", "Read and commit it.")
-            : ("file", added == 0 ? "Commit that." : "Read each new one, give its reason, and commit them.");
+            : ("file", added == 0 ? "Commit that." : "Read what is new, give its reason, and commit it.");
         Print(parsed, added + removed == 0
             ? $"{approved.Path} is unchanged."
             : $"{approved.Path}: {TextLayout.Count(added, unit)} written, {removed} removed. {advice}");

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
@@ -25,24 +26,45 @@ internal static class ExplainCommand
         var command = new Command("explain", "Print a bug report in Markdown: build, expected and observed behaviour, proof, and steps to reproduce.") { directory };
         var known = new KnownIssueOptions();
         command.Add(known.All.Single(option => option.Name == "--known-issues"));
-        command.SetAction(parsed => parsed.InvocationConfiguration.Output.WriteLine(parsed.GetRequiredValue(directory) switch
+        command.SetAction(async (parsed, stop) =>
         {
-            var id when !Path.Exists(id) && ExplainIssue(id, known.Read(parsed)) is { } report => report,
-            var path when NewCauses.IsCampaign(path) || TwinReport.Read(path) is not null =>
-                ExplainCampaign(path, known.Read(parsed), faults),
-            var path => ExplainRun(path, faults),
-        }));
+            var report = parsed.GetRequiredValue(directory) switch
+            {
+                var id when !Path.Exists(id) && await ExplainIssueAsync(id, known.Read(parsed), stop) is { } text =>
+                    text,
+                var path when NewCauses.IsCampaign(path) || TwinReport.Read(path) is not null =>
+                    ExplainCampaign(path, known.Read(parsed), faults),
+                var path => ExplainRun(path, faults),
+            };
+            await parsed.InvocationConfiguration.Output.WriteLineAsync(report.AsMemory(), stop);
+        });
         return command;
     }
 
     /// <summary>Formats a known issue's report. Returns null if the argument does not look like an issue id.</summary>
-    private static string? ExplainIssue(string id, KnownIssueChoice known)
+    private static async Task<string?> ExplainIssueAsync(string id, KnownIssueChoice known, CancellationToken stop)
     {
         var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
         var all = files.Issues;
         if (IssueLookup.Find(id, all) is { } issue)
-            return IssueReport.Format(issue, files);
+            return IssueReport.Format(issue, files, await FindCommitAsync(stop));
         return id is [_, '-', >= '0' and <= '9', ..] ? throw IssueLookup.Refuse(id, all) : null;
+    }
+
+    /// <summary>Returns the commit of the Go checkout around the working directory; null if there is none.</summary>
+    private static async Task<string?> FindCommitAsync(CancellationToken stop)
+    {
+        if (GoCheckout.FindModule(".") is not { } module)
+            return null;
+        try
+        {
+            var (git, lines) = (new ExternalTool("git", module, "install it"), new List<string>());
+            return await git.RunAsync(["rev-parse", "--short=9", "HEAD"], lines.Add, stop) is null ? lines[0] : null;
+        }
+        catch (BadInputException)
+        {
+            return null;
+        }
     }
 
     private static string ExplainRun(string directory, ImmutableArray<Fault> faults)
@@ -50,7 +72,9 @@ internal static class ExplainCommand
         var run = StoredRun.LoadWithoutKeys(directory, faults);
         var verdict = StoredVerdict.Read(run.Folder, directory);
         verdict = verdict with { Causes = StoredOutcome.RankCauses(run.Folder, verdict) };
-        return verdict.Causes.IsEmpty ? "There is nothing to explain: the run is valid." : BugReport.Of(run, verdict).TrimEnd();
+        return verdict.Causes.IsEmpty
+            ? "There is nothing to explain: the run is valid."
+            : BugReport.Of(run, verdict, describeFile: ScriptChapter.Format).TrimEnd();
     }
 
     /// <summary>
@@ -67,7 +91,8 @@ internal static class ExplainCommand
             if (!causes.IsEmpty)
             {
                 var stored = StoredRun.LoadWithoutKeys(run.Root, faults);
-                reports.Add(BugReport.Of(stored, verdict with { Causes = causes }, directory).TrimEnd());
+                reports.Add(
+                    BugReport.Of(stored, verdict with { Causes = causes }, directory, ScriptChapter.Format).TrimEnd());
             }
         }
 

@@ -33,7 +33,8 @@ internal sealed class ApprovalFolderTests : IDisposable
 
         await RunAsync("approve", result, "--looser");
 
-        var text = await File.ReadAllTextAsync(Directory.GetFiles(Changes, "looser-*").Single());
+        var text = await File.ReadAllTextAsync(Directory.GetFiles(Changes).Single());
+        Assert.That(text, Does.StartWith("This change has 2 effects:\n  A guard is gone"));
         Assert.That(text, Does.Match(
             "(?s)two Raft groups.*make the raft cutover.*Before:\\s+refused.*Now:\\s+accepted.*YES.*Reason:"));
         Assert.That(text, Does.Contain("indexes are …"));

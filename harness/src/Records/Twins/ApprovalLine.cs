@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Records.Twins;
 /// </summary>
 /// <param name="Digest">Covers the direction, the subject and the base's outcome in the example.</param>
 /// <param name="Subject">The call, query or operation; empty for a rewording or a new fact in a report.</param>
-/// <param name="Items">The inputs, facts or words that are approved.</param>
+/// <param name="Items">The inputs, fields, facts or words that are approved.</param>
 /// <param name="Example">The steps of a life, or a protocol with a colon and a request.</param>
 internal sealed partial record ApprovalLine(
     string Digest, Direction Direction, string Subject, ImmutableArray<string> Items, string Example)
@@ -26,7 +26,7 @@ internal sealed partial record ApprovalLine(
     /// <summary>What the approved build shows in the example of a life. The line counts only while it does.</summary>
     public ImmutableArray<string> Values { get; init; } = [];
 
-    /// <summary>All that is needed to send the example of a client's request again; null for other examples.</summary>
+    /// <summary>All that is needed to send the example's request again; null for other examples.</summary>
     public string? Requests { get; init; }
 
     /// <summary>Names the example in a report.</summary>

@@ -45,10 +45,16 @@ internal sealed class ApprovedChanges(string path, ImmutableArray<ApprovalFile> 
         return report with
         {
             Differences = ImmutableArray.CreateRange(
-                report.Differences, one => one.IsOfLife ? one : one with { IsApproved = Names(counting, one) }),
+                report.Differences, one => one with { IsApproved = IsApproved(one) }),
             ApprovalFile = path,
             Notes = [.. report.Notes.Union(notes, StringComparer.Ordinal)],
         };
+
+        // The lives cannot tell whether an example that is a request still shows its change.
+        bool IsApproved(TwinDifference one) => one.IsOfLife
+            ? one.IsApproved && !(one.Line is { Direction: Direction.Changed, Protocol: not null } line
+                && HasExpired(line, report) && !Names(counting, one))
+            : Names(counting, one);
     }
 
     /// <summary>Lists the report's lines that have to be written for its changes to be approved.</summary>
@@ -99,9 +105,15 @@ internal sealed class ApprovedChanges(string path, ImmutableArray<ApprovalFile> 
         return string.Concat(texts.Select(text => $"{text}\n"));
     }
 
-    private static bool Names(IEnumerable<ApprovalLine> lines, TwinDifference difference) =>
-        difference.Line is { } wanted
-        && wanted.Items.All(item => lines.Any(line => line.Names(wanted.Direction, wanted.Subject, item)));
+    /// <summary>Checks whether the lines name a difference's fields, or else its very values.</summary>
+    private static bool Names(IEnumerable<ApprovalLine> lines, TwinDifference difference)
+    {
+        return difference.Line is { } wanted && (NameAll(wanted.Items)
+            || (difference is { IsOfLife: false, Items.IsEmpty: false } && NameAll(difference.Items)));
+
+        bool NameAll(ImmutableArray<string> items) =>
+            items.All(item => lines.Any(line => line.Names(wanted.Direction, wanted.Subject, item)));
+    }
 
     /// <summary>Checks whether a changed reply has a line's very example.</summary>
     private static bool IsFoundAgain(ApprovalLine line, IEnumerable<TwinDifference> differences) =>

@@ -231,7 +231,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     public ImmutableArray<ApprovalLine> ListApprovals() => Baseline == Clear ? [] :
     [
         .. ApprovalLine.Join(Differences.Where(one => one.Fixes is null)
-            .OrderBy(one => (!one.IsOfLife, !one.IsApproved)).Select(one => one.Line).OfType<ApprovalLine>()),
+            .OrderBy(one => (!one.IsOfLife, !one.IsApproved, one.Line?.Requests is null))
+            .Select(one => one.Line).OfType<ApprovalLine>()),
     ];
 
     /// <summary>Returns the worst failure that no approval can allow, or null.</summary>

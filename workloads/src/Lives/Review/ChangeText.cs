@@ -84,7 +84,7 @@ internal static class ChangeText
             { Direction: Direction.Broken } => "a row that was changed on the disk is served or hidden",
             { Direction: Direction.New } => $"the base lacks {change.Item}",
             { Direction: Direction.Reworded } or { Direction: Direction.Changed, Forks: false } or { Old: "" } =>
-                $"{title}: {change.Item}",
+                $"{title}: {change.Reported?.Item ?? change.Item}",
             _ => $"{title}: {words}, {input}",
         };
     }

@@ -102,6 +102,7 @@ internal sealed partial class FactChanges(
             Field = field,
             Old = old,
             Now = now,
+            Reported = ReportedField.Find(trial, field, old, now),
             IsIn = outcome => now is ""
                 ? new StepCourse(outcome).IsSameAs(new(trial.Candidate)) && !ListFacts(outcome, field).Contains(old)
                 : ListFacts(outcome, field).Contains(now),

@@ -24,6 +24,9 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
     /// <summary>The candidate's words or violation; empty for a fact that is lost.</summary>
     public string Now { get; init; } = "";
 
+    /// <summary>What an approval names in place of the subject and the item; null if it names those.</summary>
+    public ReportedField? Reported { get; init; }
+
     /// <summary>The query or read whose error is reworded; null for other changes.</summary>
     public string? Request { get; init; }
 
@@ -80,15 +83,22 @@ internal sealed record LifeChange(LifeTrial Trial, Direction Direction, string S
     {
         Direction.Broken when IsViolation => Returns ?? FactChanges.Generalize(Now),
         Direction.Reworded => $"{Direction} {Item}",
-        _ => $"{Direction} {Subject}",
+        _ => $"{Direction} {Reported?.Subject ?? Subject}",
     };
 
     /// <summary>The position of its harm, the worst first.</summary>
     public (Direction, int) Rank => (Direction, IsViolation ? LifeViolations.Rank(Now) : LifeViolations.All.Length);
 
     /// <summary>The line that approves this item, with this life as its example.</summary>
-    public ApprovalLine Line => ApprovalLine.Create(Direction, Subject, [Item], $"{Life}", Old)
+    public ApprovalLine Line => ApprovalLine
+        .Create(Direction, Reported?.Subject ?? Subject, [Reported?.Item ?? Item], $"{Life}", Old)
         .WithValues(Direction == Direction.Reworded ? [] : [Now]);
+
+    /// <summary>Lists this change as an approval may name it: by a call's field, or by its own step and fact.</summary>
+    public LifeChange[] ListForms() => Reported is null ? [this] : [this, this with { Reported = null }];
+
+    public bool IsNamedBy(ApprovalLine line) =>
+        line.Names(Direction, Reported?.Subject ?? Subject, Reported?.Item ?? Item);
 
     public static LifeChange OfViolation(LifeTrial trial, string violation) =>
         new(trial, Direction.Broken, LifeViolations.Split(violation).Kind, violation)

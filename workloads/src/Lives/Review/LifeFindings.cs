@@ -104,8 +104,8 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
     }
 
     /// <summary>
-    /// Checks whether a line's example shows its change; null if the example was not run. A line whose example is a
-    /// request names only rewordings, which cannot show once the base has them.
+    /// Checks whether a line's example shows its change; null if the example was not run. If the example is a request,
+    /// <see cref="ApprovedChanges"/> withdraws the line once it has expired.
     /// </summary>
     public bool? IsShown(ApprovalLine line)
     {
@@ -114,7 +114,7 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
             return line.Protocol is not null ? true
                 : !_records.TryGetValue(line.Example, out var record) ? null
                 : line.IsShownBy([.. Review(record).Findings
-                    .Where(one => !one.IsDismissed).Select(one => one.Change.Line)]);
+                    .Where(one => !one.IsDismissed).SelectMany(one => one.Change.ListForms()).Select(one => one.Line)]);
         }
     }
 
@@ -145,11 +145,18 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
             .Where(record => record.Trials is not []).Select(record => Review(record).SparesBase).OfType<LifeChange>()
             .DistinctBy(fork => (fork.Subject, string.Join(", ", fork.Life.Input)))
             .ToLookup(fork => fork.Subject, fork => fork.Life, StringComparer.Ordinal));
-        return [.. findings.Select(one => one.Passes || one.Change.Direction == Direction.Broken ? one : one with
+        return [.. findings.Select(one => one.Passes || one.Change.Direction == Direction.Broken ? one : Explain(one))];
+
+        LifeFinding Explain(LifeFinding one)
         {
-            HarmsBaseIn = one.MayBeSafer ? FindHarm(one.Change.Life) : null,
-            ApprovedBy = live.Value.Find(line => line.Names(one.Change.Direction, one.Change.Subject, one.Change.Item)),
-        })];
+            var change = Array.Find(one.Change.ListForms(), form => live.Value.Exists(form.IsNamedBy)) ?? one.Change;
+            return one with
+            {
+                Change = change,
+                HarmsBaseIn = one.MayBeSafer ? FindHarm(change.Life) : null,
+                ApprovedBy = live.Value.Find(change.IsNamedBy),
+            };
+        }
 
         Life? FindHarm(Life life) => harmful.Value[StepComparison.NameSubject(life)]
             .FirstOrDefault(other => !other.Input.Except(life.Input, StringComparer.Ordinal).Any());

@@ -165,7 +165,8 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
     private TwinDifference Describe(List<LifeFinding> entry, List<LifeFinding> all)
     {
         var first = entry.MinBy(one => (!one.IsConfirmed, !one.IsSteady))!;
-        var (change, items) = (first.Change, entry.Select(one => one.Change.Item).Distinct(StringComparer.Ordinal));
+        var change = first.Change;
+        var items = entry.Select(one => one.Change.Reported?.Item ?? one.Change.Item).Distinct(StringComparer.Ordinal);
         var described = (Fails(first) ? Illustrate(change) : ChangeText.Describe(change)) with { Items = [.. items] };
         if (first.NeedsNoApproval)
         {

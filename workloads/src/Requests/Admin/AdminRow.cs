@@ -128,7 +128,8 @@ internal static partial class AdminRow
     }
 
     /// <summary>Formats a gRPC call as a <c>grpcurl</c> command, or a cluster step as a shell comment.</summary>
-    public static string Format(Request row)
+    /// <param name="address">The call's port, as a shell word; null for a variable that the reader must set.</param>
+    public static string Format(Request row, string? address = null)
     {
         var (node, group) = row.Port;
         if (!IsCall(row))
@@ -148,6 +149,7 @@ internal static partial class AdminRow
 
         var (service, method) = SplitMethod(row);
         var json = ShellWords.Quote(Placeholders.Replace(row.Arguments, name => $"PASTE-{name}-HERE"));
-        return $"grpcurl -plaintext -d {json} \"${{N{node}_GROUP{group}:?}}\" {service}/{method}";
+        address ??= $"\"${{N{node}_GROUP{group}:?}}\"";
+        return $"grpcurl -plaintext -d {json} {address} {service}/{method}";
     }
 }

@@ -49,7 +49,8 @@ internal sealed class AdminContext(GoFlags flags, Func<string, EncryptionAdminCl
     /// <summary>Loads the KEK from <c>--kekFile</c> or the environment; null if neither is set.</summary>
     public KekWrapper? KekIfAny() => KekSource.Load(flags.String("kekFile"));
 
-    public KekWrapper Kek() => KekSource.Load(Text("kekFile")) ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
+    public KekWrapper Kek(string flag = "kekFile") =>
+        KekSource.Load(Text(flag)) ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
 
     public static UsageException Malformed(string flag, string wanted) => new($"invalid value for flag -{flag}: want {wanted}");
 

@@ -33,6 +33,8 @@ public sealed class OfflineCommand
         ["health"] => new OfflineCommand((_, time, _) => HealthCommand.RunAsync(time), output => output.WriteLine("Usage of elastickv-node health: no flags")),
         ["admin", "encryption", .. var rest] => new OfflineCommand(
             (rpc, _, output) => new EncryptionCommand(rpc, output).RunAsync(rest), output => EncryptionCommand.WriteUsage(output, rest)),
+        ["admin", "raft", .. var rest] => new OfflineCommand(
+            (rpc, _, output) => RaftCommand.RunAsync(rpc, rest, output), output => output.WriteLine(RaftCommand.Usage)),
         ["admin", ..] => new OfflineCommand((_, _, _) => throw new UsageException("admin: want the subcommand encryption"), output => EncryptionCommand.WriteUsage(output, [])),
         _ => null,
     };

@@ -99,8 +99,8 @@ public sealed class EncryptionCommandTests
     public async Task Bootstrap_stores_externally_wrapped_keys_unchanged()
     {
         string kek = _directory.WriteKek(_served.Cluster.KekBytes);
-        string storage = (await RunAsync("make-dek", "--kekFile", kek)).Output;
-        string raft = (await RunAsync("make-dek", "--kekFile", kek)).Output;
+        string storage = (await RunAsync("wrap-dek", "--kek-file", kek)).Output;
+        string raft = (await RunAsync("wrap-dek", "--kek-file", kek)).Output;
 
         (int code, _) = await RunAsync("bootstrap", "--storage-dek-id", "1", "--raft-dek-id", "2", "--wrapped-storage-dek", storage, "--wrapped-raft-dek", raft, "--writer", _node + ":0");
 
@@ -208,7 +208,8 @@ public sealed class EncryptionCommandTests
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        string[] endpoint = subcommand is "probe-node-id" or "make-dek" ? [] : ["--endpoint", _served.Address, "--timeout", "2m"];
+        string[] endpoint =
+            subcommand is "probe-node-id" or "wrap-dek" ? [] : ["--endpoint", _served.Address, "--timeout", "2m"];
         int code = await OfflineCommand.Find(["admin", "encryption", subcommand, .. arguments, .. endpoint])!.RunAsync(output, error, TimeProvider.System);
         Assert.That(error.ToString(), Is.Empty);
         return (code, output.ToString().TrimEnd());

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Approvals;
 
-/// <summary>Brings a folder of approvals up to date with a comparison.</summary>
+/// <summary>Brings a folder of approvals up to date with a comparison, whose changes get one file.</summary>
 /// <remarks>
 /// Files are only added and removed, never edited, and a file's name is a digest of its lines. So branches that approve
 /// different changes, or remove or move the same ones, merge without a conflict.
@@ -31,12 +31,15 @@ internal sealed class ApprovalFolder(string folder, ApprovedChanges approved, Tw
             .Where(file => !file.IsList && file.Rows.Any(row => row.Line is not null || row.Problem is not null))
             .ToList();
         var replaced = new List<ApprovalFile>();
-        foreach (var change in Group(added))
+        if (added is not [])
         {
             // The base has not changed since a file with the same example was written, so that file is this branch's.
-            var earlier = files.FindAll(file => file.Lines.Any(line => change.Lines.Exists(line.HasSameExample))
-                && file.Lines.All(line => IsExpired(line) || change.Lines.Exists(wider => Includes(wider, line))));
-            var path = Write(change with { Reason = [.. earlier.SelectMany(ApprovalText.ReadReason)] }, earlier);
+            var earlier = files.FindAll(file => file.Lines.Any(line => added.Exists(line.HasSameExample))
+                && file.Lines.All(line => IsExpired(line) || added.Exists(wider => Includes(wider, line))));
+            var text = new ApprovalText(
+                [.. added.OrderBy(line => (line.Option is null, line.Direction))],
+                [.. report.Differences.Where(one => one.Line is not null)]);
+            var path = Write(text with { Reason = [.. earlier.SelectMany(ApprovalText.ReadReason)] }, earlier);
             replaced.AddRange(earlier.Where(file => file.Path != path));
             files.RemoveAll(earlier.Contains);
         }
@@ -79,24 +82,6 @@ internal sealed class ApprovalFolder(string folder, ApprovedChanges approved, Tw
 
     private bool IsExpired(ApprovalLine line) => ApprovedChanges.HasExpired(line, report);
 
-    /// <summary>Puts the lines of one cause together, with the worst direction first.</summary>
-    private List<ApprovalText> Group(List<ApprovalLine> lines)
-    {
-        var changes = new List<ApprovalText>();
-        foreach (var line in lines.OrderBy(line => line.Direction))
-        {
-            List<TwinDifference> seen = [.. report.Differences.Where(one => one.Line?.IsSameChange(line) == true)];
-            var same = changes.Find(change => line.Direction == Direction.Reworded
-                && change.Differences.Exists(one => seen.Exists(other => DifferenceGroups.IsSameChange(one, other))));
-            if (same is null)
-                changes.Add(same = new([], []));
-            same.Lines.Add(line);
-            same.Differences.AddRange(seen);
-        }
-
-        return changes;
-    }
-
     /// <summary>
     /// Gives each line of a list a file, with the comments above and behind it as its reason. That file depends on the
     /// list alone, so every branch writes the same.
@@ -134,16 +119,17 @@ internal sealed class ApprovalFolder(string folder, ApprovedChanges approved, Tw
 
         // A file of this name has these lines, and may have a reason.
         var isThere = approved.Files.Except(replaces).Any(file => file.Path == path && file.Lines.Any());
-        return isThere ? path : Write(change.FileName, $"{change}", change.Title);
+        return isThere ? path : Write(change.FileName, $"{change}", change.Titles);
     }
 
-    private string Write(string name, string text, string title)
+    private string Write(string name, string text, params IEnumerable<string> titles)
     {
         var path = Path.Combine(folder, name);
         Directory.CreateDirectory(UserFile.Resolve(folder));
         UserFile.Write(path, Encoding.UTF8.GetBytes(text));
         _written[path] = text;
-        _done.Add($"+ {Show(path)}: {title}");
+        _done.Add($"+ {Show(path)}: {titles.First()}");
+        _done.AddRange(titles.Skip(1).Select(title => $"  {title}"));
         return path;
     }
 

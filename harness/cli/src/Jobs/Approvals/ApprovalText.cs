@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Lives;
 namespace Elastickv.Jepsen.Cli.Jobs.Approvals;
 
 /// <summary>The file of one approved change, written for a reviewer who has not read the manual.</summary>
-/// <param name="Lines">The change's lines. The first is described, and the others are further effects of it.</param>
+/// <param name="Lines">The lines of its effects, the worst first.</param>
 /// <param name="Differences">What a comparison has seen of them; empty for a line that is moved from a list.</param>
 internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinDifference> Differences)
 {
@@ -17,7 +17,8 @@ internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinD
     /// <summary>Why the change is intended, as the user has written it.</summary>
     public List<string> Reason { get; init; } = [];
 
-    public string Title => ApprovalWords.Summarize(Lines[0], Find(Lines[0]));
+    /// <summary>A sentence for each effect.</summary>
+    public List<string> Titles => Group().ConvertAll(lines => ApprovalWords.Summarize(lines[0], Find(lines[0])));
 
     /// <summary>Two branches give the same name only to the same lines.</summary>
     public string FileName
@@ -47,19 +48,11 @@ internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinD
 
     public override string ToString()
     {
-        var (first, seen) = (Lines[0], Find(Lines[0]));
-        var (before, now) = ApprovalWords.Contrast(first, seen);
-        var others = Lines.Skip(1).Select(line => ApprovalWords.Contrast(line, Find(line)).Before);
+        var titles = Titles;
         IEnumerable<string>[] parts =
         [
-            TextLayout.Break(ApprovalLine.Clean(Title), Width),
-            Section("What was done:", Limit(ListSteps(first, seen), MaxSteps)),
-            Section("Before:", [before]),
-            Section("Now:", [now]),
-            Section("From the logs:", first.Direction == Direction.Changed ? [] : ListLogs(seen)),
-            Section("All cases that this approves:", Limit([.. ListCases(first)], MaxCases)),
-            Section("The new error also replaces these, for input that was already refused:", others),
-            Section("Does it weaken a guard?", [ApprovalWords.Assess(Lines, seen)]),
+            titles is [_] ? [] : Section($"This change has {titles.Count} effects:", titles),
+            .. Group().SelectMany(Describe),
             [ReasonTitle, .. Reason.DefaultIfEmpty(NoReason).Select(text => $"  {text}")],
             [LinesTitle, .. Lines.Select(line => $"{line}")],
         ];
@@ -87,9 +80,46 @@ internal sealed partial record ApprovalText(List<ApprovalLine> Lines, List<TwinD
 
     private static IEnumerable<string> ListCases(ApprovalLine line) =>
         line is { Items.Length: 1 } and ({ Protocol: null } or { Direction: Direction.Reworded or Direction.Changed })
+        || ApprovalWords.FindCall(line) is not null
             ? []
             : line.Items.Select(item => ApprovalWords.Explain(line, item));
 
-    private TwinDifference? Find(ApprovalLine line) =>
-        Differences.Where(one => one.Line!.IsSameChange(line)).MaxBy(one => one.Line!.HasSameExample(line));
+    /// <summary>Puts the lines of one effect together. A new refusal can take the place of other refusals.</summary>
+    private List<List<ApprovalLine>> Group()
+    {
+        var groups = new List<List<ApprovalLine>>();
+        foreach (var line in Lines)
+        {
+            var same = groups.Find(group => line.Direction == Direction.Reworded && group.SelectMany(ListSeen)
+                .Any(one => ListSeen(line).Any(other => DifferenceGroups.IsSameChange(one, other))));
+            if (same is null)
+                groups.Add(same = []);
+            same.Add(line);
+        }
+
+        return groups;
+    }
+
+    private IEnumerable<IEnumerable<string>> Describe(List<ApprovalLine> lines)
+    {
+        var (first, seen) = (lines[0], Find(lines[0]));
+        var (before, now) = ApprovalWords.Contrast(first, seen);
+        var others = lines.Skip(1).Select(line => ApprovalWords.Contrast(line, Find(line)).Before);
+        return
+        [
+            TextLayout.Break(ApprovalLine.Clean(ApprovalWords.Summarize(first, seen)), Width),
+            Section("What was done:", Limit(ListSteps(first, seen), MaxSteps)),
+            Section("Before:", [before]),
+            Section("Now:", [now]),
+            Section("From the logs:", first.Direction == Direction.Changed ? [] : ListLogs(seen)),
+            Section("All cases that this approves:", Limit([.. ListCases(first)], MaxCases)),
+            Section("The new error also replaces these, for input that was already refused:", others),
+            Section("Does it weaken a guard?", [ApprovalWords.Assess(lines, seen)]),
+        ];
+    }
+
+    private IEnumerable<TwinDifference> ListSeen(ApprovalLine line) =>
+        Differences.Where(one => one.Line!.IsSameChange(line));
+
+    private TwinDifference? Find(ApprovalLine line) => ListSeen(line).MaxBy(one => one.Line!.HasSameExample(line));
 }

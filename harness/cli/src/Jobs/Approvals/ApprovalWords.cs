@@ -39,6 +39,8 @@ internal static class ApprovalWords
             Direction.Halts => $"A node now exits or stalls at {subject}{where}.",
             Direction.Reworded =>
                 $"An error message changes: {Explain(line, line.Items[0])}. The input is refused before and after.",
+            _ when FindCall(line) is { } call =>
+                $"The reply of {call} changes: {string.Join("; ", line.Items.Select(item => Explain(line, item)))}.",
             _ when line.Protocol is not null => $"The result of {subject} changes.",
             _ when FindField(line.Items[0]) is { } field =>
                 $"A change in {field}{(line.Subject is "" ? "" : $", after {subject}")}.",
@@ -81,7 +83,8 @@ internal static class ApprovalWords
             Direction.Halts => "No, but the node stops serving where it did not.",
             Direction.Reworded =>
                 "No, unless the new words come from another check: then the old check may be gone.",
-            _ when lines[0].Protocol is not null => "No. The node accepts and refuses the same requests.",
+            _ when (lines[0].Protocol ?? FindCall(lines[0])) is not null =>
+                "No. The node accepts and refuses the same requests.",
             _ when FindField(lines[0].Items[0]) is not null =>
                 "No, if Now is as safe as Before. The node accepts and refuses the same requests.",
             _ => "Probably not: nothing that the node refused is now accepted. But compare Before and Now.",
@@ -94,12 +97,16 @@ internal static class ApprovalWords
     /// <summary>Spells out one item: a phase with its inputs, a changed fact, or a part of a reply.</summary>
     public static string Explain(ApprovalLine line, string item)
     {
-        if (line.Protocol is not null || line.Direction == Direction.Reworded)
+        if ((line.Protocol ?? FindCall(line)) is not null || line.Direction == Direction.Reworded)
             return item.Replace(" -> ", " becomes ", StringComparison.Ordinal);
         if (FindField(item) is { } field)
             return $"in {field}: {item.Split(' ', 2)[1]}";
         return InputText.Describe(item);
     }
+
+    /// <summary>Returns the admin call whose fields a line names; null for any other line.</summary>
+    public static string? FindCall(ApprovalLine line) =>
+        line.Direction == Direction.Changed && line.Subject.Split(' ') is [RequestTable.Admin, var call] ? call : null;
 
     private static string NameJudge(ApprovalLine line, TwinDifference? seen) => line.Subject.Split(' ')[0] switch
     {

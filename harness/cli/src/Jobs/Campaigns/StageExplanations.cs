@@ -36,17 +36,19 @@ internal static class StageExplanations
                let issue = files.Issues.Find(one => one.Id == bug.Id)
                let entry = issue is null ? "" : $"\n\n{IssueReport.Format(issue, files)}"
                select Format(bug.Title, bug.ListLines()) + entry,
-            .. ListFailures(stored).Select(item => Format(item.Text, ItemText.Format(item, isWhole: true))),
+            .. from report in stored.Comparisons
+               from bug in report.ListBugs().Zip(new TwinItems(report).List())
+               where bug.Second.Tone == Tone.Bad
+               let script = ScriptChapter.Format(report.LocateReproduction(bug.First[0]))
+               select string.Join(
+                   "\n\n", script.Prepend(Format(bug.Second.Text, ItemText.Format(bug.Second, isWhole: true)))),
         ];
     }
 
     /// <summary>Lists the failed lives and answers of a campaign, a merge or a comparison.</summary>
     public static List<ReportItem> ListFailures(string folder) =>
-        ListFailures(Read(new CampaignFolder(folder, IsResumed: true)));
-
-    private static List<ReportItem> ListFailures(Stored stored) =>
     [
-        .. new[] { stored.Lives, stored.Twins }.OfType<TwinReport>()
+        .. Read(new CampaignFolder(folder, IsResumed: true)).Comparisons
             .SelectMany(report => new TwinItems(report).List())
             .Where(item => item.Tone == Tone.Bad),
     ];
@@ -80,5 +82,8 @@ internal static class StageExplanations
     }
 
     private sealed record Stored(
-        ImmutableArray<FixedBug>? FixedBugs = null, TwinReport? Twins = null, TwinReport? Lives = null);
+        ImmutableArray<FixedBug>? FixedBugs = null, TwinReport? Twins = null, TwinReport? Lives = null)
+    {
+        public IEnumerable<TwinReport> Comparisons => new[] { Lives, Twins }.OfType<TwinReport>();
+    }
 }

@@ -4,14 +4,15 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Nemesis;
-using Elastickv.Jepsen.Workloads.Reproductions;
-using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Reproductions.Shell;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
 internal static class IssueReport
 {
-    public static string Format(KnownIssue issue, ReproFiles files)
+    /// <param name="commit">The commit of the checkout in which the functions are looked up; null if unknown.</param>
+    public static string Format(KnownIssue issue, ReproFiles files, string? commit = null)
     {
         var relatives = files.Issues.Where(one => one.Root == issue.Root && one.Id != issue.Id).Select(one => one.Id);
         var isShipped = IssueDescription.Find(issue.Link) is not null;
@@ -24,20 +25,17 @@ internal static class IssueReport
                 ("Trigger", Inline(issue.Trigger)),
                 ("Expected", Markdown.Text(DescribeExpected(issue))),
                 ("Effect", Inline(issue.Effect)),
-                ("Shortest lives", string.Join("; ", issue.Lives.SelectMany(rule => rule.Shortest).Select(Markdown.Code))),
                 ("Seen in", isShipped && !issue.IsFixed ? "commit 1b8cafce2" : null),
                 ("Fixed in", Markdown.Text(issue.FixedIn)),
                 ("Look at", string.Join(", ", issue.Source.Select(GoCheckout.Locate).Select(Markdown.Code))),
+                ("Lines of", commit is null || issue.Source.IsEmpty ? null : $"commit {Markdown.Text(commit)}"),
                 ("Root", Markdown.Text(issue.Root)),
                 ("With the same root", issue.Root is null ? null : Markdown.Text(string.Join(", ", relatives))),
                 ("Signature", string.Join(", ", issue.Signature.Select(Markdown.Code))),
-                ("To record its fix", issue.IsFixed
-                    ? null
-                    : Markdown.Code($"elastickv-jepsen known-issue --fixed {ShellWords.Quote(issue.Id)}")),
                 ("Link", isShipped ? null : Markdown.Text(issue.Link))),
             "## Steps to reproduce",
             .. DescribeSteps(issue, files),
-            .. DescribeProof(issue),
+            .. DescribeSuite(issue),
         ];
         return string.Join("\n\n", paragraphs);
     }
@@ -66,54 +64,36 @@ internal static class IssueReport
             yield break;
         }
 
-        var command = $"elastickv-jepsen repro {ShellWords.Quote(issue.Id)} --node-binary ./elastickv";
-        yield return Markdown.Block([command], "sh");
-        if (issue.HasShortestLives)
-            yield return "It starts with the shortest lives, and ends there if one shows the bug.";
-        if (files.FindRequests(issue) is { } file)
-        {
-            yield return $"It sends these requests to {DescribeTarget(file)}"
-                + (file.Groups > 1 ? $" with {file.Groups} Raft groups" : "")
-                + (file.TakesSnapshots ? $", with a snapshot every {file.SnapshotCount} entries" : "")
-                + string.Concat(file.NodeArguments.Select(argument => $", {Markdown.Code(argument)}"))
-                + string.Concat(file.Settings.Select(setting => $", with the setting {Markdown.Code(setting)}"))
-                + (file.Rows.Exists(row => row.Sides.Count > 1) ? ". Those joined by `||` are sent at once." : ".");
-            yield return Markdown.Block(RequestRound.Shorten([.. file.DrawRound(1).SelectMany(Describe)])
-                .Select(line => RequestRow.Fill(line, Placeholders.ShownNamespace)));
-        }
-        else if (issue.ReproducedBy is { } name)
+        var file = files.FindRequests(issue);
+        var life = LifeBugs.ListShortest([issue]).FirstOrDefault();
+        var script = file is not null ? ShellRows.Write(file) : life is not null ? ShellRows.Write(life) : null;
+        foreach (var paragraph in script is null ? [] : ScriptChapter.Format(script))
+            yield return paragraph;
+        if (script is null && issue.ReproducedBy is { } name)
         {
             var summary = files.FindScenario(issue)?.Description
                 ?? ScenarioCatalogue.All.FirstOrDefault(scenario => scenario.Name == name)?.Summary;
-            yield return $"It runs the scenario {Markdown.Code(name)}. {Markdown.Text(summary)}".TrimEnd();
+            yield return "No plain commands show this bug, because it takes timed faults or many clients. The suite "
+                + $"runs the scenario {Markdown.Code(name)}. {Markdown.Text(summary)}".TrimEnd();
         }
 
-        if (issue.Reproduction?.Seen is { } seen)
-            yield return $"Seen on the real node: {Markdown.Text(seen)}.";
-        else if (!issue.IsFixed)
-            yield return "This reproduction has not yet shown the bug on the real node.";
+        if (file is { Rounds: > 1 } && (file.IsAdmin || file.Rows.Exists(row => row.Sides.Count > 1)))
+            yield return $"Timing matters, so the suite takes these steps up to {file.Rounds} times.";
     }
 
-    private static string[] DescribeProof(KnownIssue issue) => !issue.CanBeReproduced ? [] :
-    [
-        "## Proof of a fix",
-        "With `--against OLD_BUILD`, that command checks that only the old build shows the bug, and then runs a pull "
-            + "request against it.",
-    ];
-
-    private static string DescribeTarget(RequestFile file) => (file.IsEncrypted ? "encrypted" : "unencrypted") switch
+    private static string[] DescribeSuite(KnownIssue issue)
     {
-        _ when file.IsAdmin => "the cluster that `START` describes",
-        var state when file.Route == Route.Direct => $"one {state} node",
-        var state => $"the last node of an {state} cluster whose first group n1 leads",
-    };
-
-    private static IEnumerable<string> Describe(RequestRow row)
-    {
-        yield return $"> {row.Text}";
-        if (row.Right.Count > 0)
-            yield return $"  expected: {row.Expected}";
-        if (row.Wrong.Count > 0)
-            yield return $"  actual:   {string.Join(" or ", row.Wrong)}";
+        var id = ShellWords.Quote(issue.Id);
+        string[] commands =
+        [
+            $"elastickv-jepsen repro {id} --node-binary ./elastickv # show the bug",
+            $"elastickv-jepsen repro {id} --node-binary ./elastickv --against OLD_BUILD # prove a fix",
+        ];
+        string[] record = issue.IsFixed ? [] : [$"elastickv-jepsen known-issue --fixed {id} # record the fix"];
+        string[] seen = issue.Reproduction?.Seen is { } times
+            ? [$"Seen on the real node: {Markdown.Text(times)}."]
+            : issue.IsFixed || !issue.CanBeReproduced ? [] : ["The suite has not yet shown the bug on the real node."];
+        string[] all = [.. issue.CanBeReproduced ? commands : [], .. record];
+        return all is [] ? [] : ["## With the suite", Markdown.Block(all, "sh"), .. seen];
     }
 }

@@ -22,7 +22,12 @@ internal static class BugReport
 
     /// <param name="verdict">The run's verdict, with at least one cause.</param>
     /// <param name="campaign">The folder of the run's campaign, which may have its request files.</param>
-    public static string Of(StoredRun run, RunVerdict verdict, string? campaign = null)
+    /// <param name="describeFile">Returns the paragraphs that give a request file's steps as plain commands.</param>
+    public static string Of(
+        StoredRun run,
+        RunVerdict verdict,
+        string? campaign = null,
+        Func<string, IEnumerable<string>>? describeFile = null)
     {
         // Known bugs are only named, unless the run has nothing else, or a comparison blames the build for them.
         var blamed = StoredOutcome.ReadBlamedIssues(run.Folder);
@@ -56,7 +61,7 @@ internal static class BugReport
             text.Paragraph(string.Join('\n', causes.Skip(shown).Take(MaxListed).Select(cause => $"- {Title(run, cause)}")));
         }
 
-        ReproductionChapter.Append(text, run, causes[..shown], campaign);
+        ReproductionChapter.Append(text, run, causes[..shown], campaign, describeFile ?? (_ => []));
         if (isNew.Count > 1)
         {
             var ids = isNew[false].Select(cause => IssueReference.Parse(cause.Known!).Id);

@@ -22,7 +22,12 @@ internal static class ReproductionChapter
 
     /// <summary>Quotes each cause's shortest requests, and the run's plan if any cause has none.</summary>
     /// <param name="campaign">The folder of the run's campaign, if any.</param>
-    public static void Append(StringBuilder text, StoredRun run, List<Cause> causes, string? campaign)
+    public static void Append(
+        StringBuilder text,
+        StoredRun run,
+        List<Cause> causes,
+        string? campaign,
+        Func<string, IEnumerable<string>> describeFile)
     {
         text.Paragraph("## Steps to reproduce");
         var left = new List<Cause>();
@@ -31,10 +36,16 @@ internal static class ReproductionChapter
             var file = ((string[])[run.Folder.Root, campaign ?? run.Folder.Root])
                 .Select(folder => new FileInfo(CauseRequests.Locate(folder, cause)))
                 .FirstOrDefault(one => one is { Exists: true, LinkTarget: null, Length: <= MaxRequests });
-            if (file is not null && text.Length + MaxRequests < BugReport.MaxLength * 3 / 4)
-                AppendRequests(text, run, file, causes.Count > 1 ? $"cause {index + 1}" : "it");
-            else
+            if (file is null || text.Length + MaxRequests >= BugReport.MaxLength * 3 / 4)
+            {
                 left.Add(cause);
+                continue;
+            }
+
+            AppendRequests(text, run, file, causes.Count > 1 ? $"cause {index + 1}" : "it");
+            var plain = string.Join("\n\n", describeFile(file.FullName));
+            if (plain is not "" && text.Length + plain.Length < BugReport.MaxLength * 3 / 4)
+                text.Paragraph(plain);
         }
 
         if (left is [var first, ..])
