@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Verdicts;
 
@@ -26,12 +25,14 @@ internal static class FieldItems
                 select item,
             (JsonArray left, JsonArray right) => left.Count == right.Count
                 ? left.Zip(right).SelectMany(pair => List(pair.First, pair.Second, listsKeys, path))
-                : Compare(path, [.. left.Select(ReplyJson.Format)], [.. right.Select(ReplyJson.Format)]),
+                : Compare(path, [.. left.Select(Format)], [.. right.Select(Format)]),
             _ when listsKeys(path) => Compare(path, $"{old}".Split(' '), $"{now}".Split(' ')),
             _ when (Parse(old), Parse(now)) is ({ } one, { } other) && one != other =>
                 [$"{path} {(other > one ? "higher" : "lower")}"],
-            _ => [$"{path} {ReplyJson.Format(old)} -> {ReplyJson.Format(now)}"],
+            _ => [$"{path} {Format(old)} -> {Format(now)}"],
         };
+
+    private static string Format(JsonNode? value) => value?.ToJsonString() ?? "null";
 
     private static bool IsId(string key) => key.All(char.IsAsciiDigit);
 

@@ -10,6 +10,8 @@ internal static class ToolCommands
     /// <summary>What the command <see cref="AskState"/> prints for a leader.</summary>
     public const string LeaderState = "LEADER";
 
+    public static IReadOnlyList<string> All { get; } = [Node, Admin, RaftAdmin];
+
     public static string Build(string program) =>
         $"go build -o {program} .{(program == Node ? "" : $"/cmd/{program}")}";
 

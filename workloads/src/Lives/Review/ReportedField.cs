@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Formats.Upstream;
-using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Lives.Review;
@@ -28,7 +27,7 @@ internal sealed record ReportedField(string Subject, string Item)
                 && one.Name is StatusFields.StorageKey or StatusFields.RaftKey && $"{one.Value}" == fact.Key);
         return item is ""
             ? null
-            : new($"{RequestTable.Admin} {StatusFields.Service}.{fact.Call}", isActive ? $"{item} in use" : item);
+            : new($"admin {StatusFields.Service}.{fact.Call}", isActive ? $"{item} in use" : item);
 
         // Rebuilds the fields of the reply that this fact is about.
         JsonObject Collect(LifeOutcome side)
@@ -45,7 +44,7 @@ internal sealed record ReportedField(string Subject, string Item)
         }
     }
 
-    /// <summary>Turns a fact of <see cref="Scripts.LifeObserver"/> back into the values of a reply.</summary>
+    /// <summary>Turns a fact of a step's outcome back into the values of a reply.</summary>
     private static List<(string Call, string Name, string? Key, JsonNode Value)> Read(string fact)
     {
         var (call, text) = LifeViolations.Split(fact);

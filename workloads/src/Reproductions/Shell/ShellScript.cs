@@ -14,6 +14,8 @@ internal sealed partial class ShellScript(ClusterShape shape)
 {
     private const int Width = 112;
 
+    private static readonly string[] Programs = [.. ToolCommands.All, "redis-cli", "jq", "grpcurl", "aws", "curl"];
+
     private readonly List<string> _lines = [];
     private readonly HashSet<string> _keys = new(StringComparer.Ordinal);
 
@@ -70,16 +72,11 @@ internal sealed partial class ShellScript(ClusterShape shape)
 
     public List<string> ToLines()
     {
-        var functions = ListFunctions().Where(one => _lines.Exists(line => Calls(line, one.Name)))
-            .SelectMany(one => one.Lines).ToList();
-        var text = string.Join('\n', functions.Concat(_lines));
-        string[] programs = [ToolCommands.Admin, ToolCommands.RaftAdmin];
         return
         [
             "#!/bin/bash",
-            .. programs.Where(name => text.Contains($"{name} ", StringComparison.Ordinal)).Prepend(ToolCommands.Node)
-                .Select(name => $"[ -x {name} ] || {ToolCommands.Build(name)} || exit"),
             "PATH=$PWD:$PATH p=${PORTS:-240} # Each port begins with these digits.",
+            $"type {string.Join(' ', ListPrograms().Where(name => name != "grpcurl"))} >/dev/null || exit",
             "cd \"$(mktemp -d)\" && echo \"The logs and files are in $PWD.\" || exit",
             "trap 'kill -9 \"${pid[@]}\" 2>/dev/null' EXIT",
             .. shape.IsEncrypted ? [$"(umask 077 && head -c 32 /dev/urandom >{ShellNodes.Kek})"] : (string[])[],
@@ -88,13 +85,18 @@ internal sealed partial class ShellScript(ClusterShape shape)
                 ? ["export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_DEFAULT_REGION=us-east-1 AWS_PAGER="]
                 : (string[])[],
             "",
-            .. functions,
-            .. _lines,
+            .. ListBody(),
         ];
-
-        static bool Calls(string line, string name) => line.StartsWith(name, StringComparison.Ordinal)
-            || line.Contains($"$({name} ", StringComparison.Ordinal);
     }
+
+    /// <summary>Lists the programs that it runs, other than those of every system.</summary>
+    public List<string> ListPrograms() =>
+    [
+        .. Programs.Intersect(
+            ListBody().Where(line => !line.StartsWith('#') && !line.StartsWith("by_hand", StringComparison.Ordinal))
+                .SelectMany(line => line.Split(' ', '(')),
+            StringComparer.Ordinal),
+    ];
 
     private static string Spell(Match mark) => mark.Groups["code"].Value is var code && code.Contains(':')
         ? $"$({code.Replace(':', ' ')})"
@@ -114,6 +116,12 @@ internal sealed partial class ShellScript(ClusterShape shape)
 
         return lines;
     }
+
+    /// <summary>Lists the functions that the steps call, and then the steps.</summary>
+    private IEnumerable<string> ListBody() => ListFunctions()
+        .Where(one => _lines.Exists(line => line.StartsWith(one.Name, StringComparison.Ordinal)
+            || line.Contains($"$({one.Name} ", StringComparison.Ordinal)))
+        .SelectMany(one => one.Lines).Concat(_lines);
 
     private IEnumerable<(string Name, string[] Lines)> ListFunctions()
     {

@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Formats.Upstream;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -11,8 +12,6 @@ internal static class ScriptChapter
 {
     /// <summary>A longer script would not leave room for the rest of a GitHub issue.</summary>
     private const int MaxLength = 20_000;
-
-    private static readonly string[] Tools = ["redis-cli", "jq", "grpcurl", "aws", "curl"];
 
     /// <summary>Returns no paragraph if the file is missing, or is no request file.</summary>
     public static IEnumerable<string> Format(string? path)
@@ -32,12 +31,13 @@ internal static class ScriptChapter
         var lines = script.ToLines();
         if (lines.Sum(line => line.Length) > MaxLength)
             return ["The steps are too long to quote as commands."];
-        var words = lines.Where(line => line is not ['#', ..]).SelectMany(line => line.Split(' ', '('));
-        var tools = Tools.Intersect(words, StringComparer.Ordinal).Select(Markdown.Code);
+        var isOwn = script.ListPrograms().ToLookup(ToolCommands.All.Contains);
+        var builds = isOwn[true].Select(ToolCommands.Build).Select(Markdown.Code);
         return
         [
-            "Run this script in elastickv's checkout. It builds the programs that are not there, and starts its own "
-                + $"nodes on 127.0.0.1, on ports from 24010. It needs {string.Join(", ", tools)}."
+            $"In elastickv's checkout, run {string.Join(", ", builds)}, and then this script. It starts its own nodes "
+                + "on 127.0.0.1, on ports from 24010, and needs "
+                + $"{string.Join(", ", isOwn[false].Select(Markdown.Code))}."
                 + (script.ManualSteps == 0
                     ? ""
                     : $" It has no plain command for {TextLayout.Count(script.ManualSteps, "step")}, and waits there."),
