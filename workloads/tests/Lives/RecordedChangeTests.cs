@@ -17,7 +17,10 @@ internal sealed class RecordedChangeTests
     [TestCase("keeps-epochs", "changed bootstrap", Verdict.Valid)]
     [TestCase("checks-key-id-4", "changed rotate-raft, changed rotate-storage", Verdict.Valid)]
     [TestCase("careful-u-04", "changed start, reworded, stricter start", Verdict.Valid)]
-    [TestCase("merged-1149", "changed, changed enable-storage, reworded, stricter ResyncSidecar", Verdict.Unknown)]
+    [TestCase(
+        "merged-1149",
+        "changed admin EncryptionAdmin.ResyncSidecar, changed enable-storage, reworded, stricter ResyncSidecar",
+        Verdict.Unknown)]
     [TestCase("careful-u-126", "", Verdict.Valid)]
     [TestCase("careful-u-129", "", Verdict.Unknown)]
     public void A_correct_change_needs_few_lines_and_then_does_not_fail(string name, string titles, Verdict after)

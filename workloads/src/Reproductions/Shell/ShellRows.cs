@@ -156,7 +156,10 @@ internal sealed class ShellRows
     private void WriteStep(RequestRow row, Life life)
     {
         var request = row.Sides[0][0];
-        var meaning = AdminRow.Format(request)[2..];
+
+        // Of a life's two writes, the script leaves out the RawPut.
+        var meaning = AdminRow.Format(request)[2..].Replace("two values", "a value", StringComparison.Ordinal)
+            .Replace("two writes", "a write", StringComparison.Ordinal);
         _script.BeginStep(AdminRow.IsObserved(request) ? $"{life.Depth}. {meaning}" : meaning);
         if (AdminRow.IsObserved(request))
             _steps.Take(life, isCopied: _lives.Exists(later => later?.From == life.Depth));

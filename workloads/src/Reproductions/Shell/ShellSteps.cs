@@ -20,7 +20,8 @@ internal sealed class ShellSteps(ShellScript script)
     private string[] _lastChange = [];
     private StartChange _flags = new();
     private (bool Storage, bool Raft) _cutovers;
-    private (uint LastKey, bool HasRestarted) _state = (2, false);
+    private uint _lastKey = 2;
+    private bool _hasRestartedWithKeys;
 
     private int Subject => script.Shape.Nodes;
 
@@ -124,6 +125,8 @@ internal sealed class ShellSteps(ShellScript script)
     public void Report()
     {
         script.Add("report");
+        if (_hasRestartedWithKeys)
+            script.Add($"echo \"Storage epoch: $({AskEpoch(Subject, isRaft: false)})\" # A restart must raise it.");
         script.Add(_written.Select(one => $"timeout 10 {RunRedis(Subject)} GET {one.Key} # Written: {one.Value}"));
         foreach (var (secret, folder) in new[] { (StoreSecret, DataPaths.Store), (LogSecret, DataPaths.Wal) })
         {
@@ -136,6 +139,9 @@ internal sealed class ShellSteps(ShellScript script)
 
     private static string RunRedis(int node) => $"redis-cli -p {ShellNodes.Port(node, ShellNodes.Redis)}";
 
+    private static string AskEpoch(int node, bool isRaft) =>
+        $"jq '{ToolCommands.FindEpoch(isRaft)}' n{node}/{ShellNodes.Sidecar}";
+
     private static bool HasPlainFlags(StartChange change) => change is { Keks: null, MaxFileSize: null }
         && change.Assignment?.StartsWith(Flags.KekFile, StringComparison.Ordinal) != true
         && change.Without.All(flag => flag is Flags.Enabled or Flags.KekFile or Flags.SidecarPath);
@@ -144,7 +150,7 @@ internal sealed class ShellSteps(ShellScript script)
     {
         var who = KeyCall.ResolveNode(call.Who ?? "n1");
         var node = ulong.TryParse(who, out var number) ? number : FullNodeId.Of(who);
-        var epoch = call.Epoch is null && _state.HasRestarted && call.Verb != KeyVerb.Bootstrap
+        var epoch = call.Epoch is null && _hasRestartedWithKeys && call.Verb != KeyVerb.Bootstrap
             ? ReadEpoch(call.IsOfRaft)
             : $"{call.Epoch ?? 0}";
         var members = call.Who is null
@@ -157,7 +163,7 @@ internal sealed class ShellSteps(ShellScript script)
                 UseKey(call.RaftKey ?? 2, call.RaftDek),
                 members.Select(id => ToolCommands.Writer($"{id}", epoch))),
             { IsCutover: true } => ToolCommands.Enable(call.IsOfRaft, node, epoch),
-            _ => ToolCommands.Rotate(call.IsOfRaft, UseKey(call.Key ?? ++_state.LastKey, call.Dek), node, epoch),
+            _ => ToolCommands.Rotate(call.IsOfRaft, UseKey(call.Key ?? ++_lastKey, call.Dek), node, epoch),
         };
         script.RunAdmin(1, call.Group, command);
         script.Add($"sleep {(call.AwaitsTimers ? (int)Math.Ceiling(StepContext.TimerPeriod.TotalSeconds) : 1)}");
@@ -170,7 +176,7 @@ internal sealed class ShellSteps(ShellScript script)
 
     private string ReadEpoch(bool isRaft)
     {
-        script.Add($"epoch=$(jq '{ToolCommands.FindEpoch(isRaft)}' n1/{ShellNodes.Sidecar})");
+        script.Add($"epoch=$({AskEpoch(1, isRaft)})");
         return ShellScript.Expand("epoch");
     }
 
@@ -195,7 +201,7 @@ internal sealed class ShellSteps(ShellScript script)
     /// <summary>A later flag overrides an earlier one, and an empty value is the default.</summary>
     private string Start(int node, StartChange change)
     {
-        _state.HasRestarted = true;
+        _hasRestartedWithKeys |= _lastChange is not [];
         var members = Nodes.Select(one =>
             $"{(one == node ? change.Id : null) ?? $"n{one}"}={ShellScript.Mark(Address(one))}");
         string[] joining =

@@ -36,7 +36,7 @@ internal static class MutationCommands
             NewDekId = context.UInt32("new-dek-id"),
             WrappedNewDek = context.WrappedKey("wrapped-new-dek"),
             ProposerNodeId = context.UInt64("proposer-node-id"),
-            ProposerLocalEpoch = context.UInt32("proposer-local-epoch"),
+            ProposerLocalEpoch = context.UInt32Or("proposer-local-epoch", 0),
         };
         RotateDEKResponse response = await context.Client.RotateAsync(request, CancellationToken.None);
         await context.WriteAsync($"rotated dek_id={request.NewDekId} purpose={purpose} applied_index={response.AppliedIndex}");
