@@ -118,7 +118,7 @@ internal sealed class FieldApprovalTests
     {
         var (steps, candidate) = (Life.Parse(life), new LifeOutcome().Add(LifeOutcome.Report, now));
         if (more.Fact is not null)
-            candidate.Add(more.Field, more.Fact);
+            candidate.Add(more.Field!, more.Fact);
         var trial = new LifeTrial(
             steps, Run(new LifeOutcome().Add(LifeOutcome.Report, old)), Run(candidate), TrialKind.Replay);
         return RecordedTrials.Judge(Enumerable.Repeat(trial, 8), new([], []), approved);
