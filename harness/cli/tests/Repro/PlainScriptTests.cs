@@ -14,14 +14,13 @@ internal sealed class PlainScriptTests
     [Category("Slow")]
     public async Task The_script_of_a_report_shows_its_bug_without_the_suite()
     {
-        if ((await Checkout.RunAsync("sh", "-c", "command -v redis-cli")).Code != 0)
-            Assert.Ignore("There is no redis-cli on the PATH");
+        if ((await Checkout.RunAsync("sh", "-c", "command -v redis-cli && command -v jq")).Code != 0)
+            Assert.Ignore("There is no redis-cli or no jq on the PATH");
         using var folder = new TestFolder();
-        var report = await CommandLineRun.OfAsync("explain", "U-55");
+        var report = await CommandLineRun.OfAsync("explain", "U-05");
         await File.WriteAllTextAsync(folder.At("bug.sh"), report.Output.Split("```bash\n")[1].Split("```")[0]);
         var node = $"'{BuiltPrograms.Node}'";
         await AddProgramAsync("elastickv", $"ELASTICKV_PROFILE=upstream ELASTICKV_DEFECT=upstream exec {node} \"$@\"");
-        await AddProgramAsync("raftadmin", $"exec {node} admin raft \"$@\"");
 
         // A busy machine must not end a command early.
         await AddProgramAsync("elastickv-admin", $"exec {node} admin \"$@\" --timeout=2m");
@@ -30,7 +29,7 @@ internal sealed class PlainScriptTests
         var (_, output) = await Checkout.RunAsync(
             "env", "-C", folder.At(""), $"TMPDIR={folder.At("")}", $"PORTS={FindFreePorts()}", "bash", "bug.sh");
 
-        Assert.That(output, Does.Contain("Cleartext in n2/").And.Not.Contain("Cleartext in n1/"));
+        Assert.That(output, Does.Match("(?s)bootstrapped .*n1 is down:.*local_epoch rollback after raft replay"));
 
         async Task AddProgramAsync(string name, string command)
         {
