@@ -11,6 +11,8 @@ internal static class EntryFormat
 
     public static bool IsEncryption(ReadOnlySpan<byte> payload) => Find(payload).Kind == EntryKind.Keys;
 
+    public static bool IsClockLease(ReadOnlySpan<byte> payload) => payload is [Magics.ClockLeaseTag, ..];
+
     public static bool HasRequests(ReadOnlySpan<byte> payload) =>
         Find(payload).Kind is EntryKind.Request or EntryKind.Batch;
 
