@@ -141,11 +141,9 @@ internal sealed class CampaignDocument(CampaignResult result, string? folder = n
     {
         var needed = result.Outcomes.FirstOrDefault(run => run is { Shard: not null, Entry.Folder: { } path }
             && next?.Command?.Contains(ShellWords.Quote(path), StringComparison.Ordinal) == true && isMissing(path));
-        return needed is null ? next : next! with
-        {
-            Text = $"{next.Text.TrimEnd(':', '.')}, once you have downloaded and unpacked the store of shard "
-                + $"{needed.Shard}:",
-        };
+        return needed is null ? next : new(
+            $"{next!.Text.TrimEnd(':', '.')}, once you have downloaded and unpacked the store of shard {needed.Shard}:",
+            PortableCommand.Format(next.Command!, Environment.CurrentDirectory));
     }
 
     /// <summary>Checks whether a run is outside the store that holds the page.</summary>
