@@ -220,8 +220,11 @@ internal sealed class ShellRows
             "sqs" => $"http://{ShellNodes.Address(_target, ShellNodes.Sqs)}",
             _ => $"http://{ShellNodes.Address(_target, ShellNodes.Dynamo)}",
         };
+
+        // The AWS CLI opens that path anew, which would truncate the script's output if it is a file.
         return lines.Select(line =>
-            ShellScript.Unmark(line).Replace(PasteText.Endpoint, endpoint, StringComparison.Ordinal));
+            ShellScript.Unmark(line).Replace(PasteText.Endpoint, endpoint, StringComparison.Ordinal)
+            + (line.EndsWith(" /dev/stdout", StringComparison.Ordinal) ? " | cat" : ""));
 
         static string[]? FindCommand(Request call) => ReplyJson.Parse(call.Arguments) is JsonObject json
             ? ToolCommands.Translate(call.Operation, json)
