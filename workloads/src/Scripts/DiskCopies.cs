@@ -9,6 +9,22 @@ internal static class DiskCopies
 {
     private const int MaxBytes = 16 << 20;
 
+    /// <summary>Copies a cluster's files as a kill of all its nodes would leave them.</summary>
+    /// <param name="nodes">Null for a node whose earlier copy stays.</param>
+    public static async Task<DiskImage[]> CopyAllAsync(
+        IReadOnlyList<INode?> nodes, INode leader, IEnumerable<DiskImage> earlier, CancellationToken stop)
+    {
+        // Timers add log entries. Two followers can elect a leader, so they must not commit one that their copies lack.
+        foreach (var node in nodes.Count > 2 ? nodes.OfType<INode>() : [])
+            await node.PauseAsync(stop);
+
+        // The leader comes last, so that no follower's copy is ahead of it.
+        var images = earlier.ToArray();
+        foreach (var (at, node) in nodes.Index().OrderBy(one => one.Item == leader))
+            images[at] = node is null ? images[at] : await CopyAsync(node, images[at], stop);
+        return images;
+    }
+
     /// <summary>Copies the data and the sidecar as a kill would leave them. A running node is paused for it.</summary>
     /// <param name="earlier">An earlier copy, whose unchanged files are shared.</param>
     /// <exception cref="ClusterException">A file is too large to be kept in memory.</exception>

@@ -24,7 +24,10 @@ internal sealed class LifeClient(StepContext step)
     /// </summary>
     private const string Raw = "r.", Text = "s.";
 
-    private const int ValueLength = 40, Padding = 200;
+    private const int ValueLength = 40;
+
+    /// <summary>The equal bytes that end a value. With the longest, it compresses as well as Snappy can.</summary>
+    private static readonly int[] Paddings = [200, 8000, 0];
 
     private static readonly TimeSpan TryTimeout = TimeSpan.FromSeconds(1);
 
@@ -214,7 +217,7 @@ internal sealed class LifeClient(StepContext step)
     private byte[] CreateValue(string key)
     {
         var random = LifeKeys.Derive(key);
-        var padding = new string('a', step.Life.Compresses && (IsRaw(key) || random[^1] % 2 > 0) ? Padding : 0);
+        var padding = new string('a', step.Life.Compresses ? Paddings[IsRaw(key) ? 0 : random[^1] % 3] : 0);
         return Encoding.ASCII.GetBytes(Convert.ToHexString(random)[..ValueLength] + padding);
     }
 

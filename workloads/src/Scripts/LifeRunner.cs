@@ -101,12 +101,9 @@ internal sealed class LifeRunner(Func<int, NodeTuning, string, CancellationToken
 
     private static async Task<DecodedDisk> CopyAsync(StepContext step, CancellationToken stop)
     {
-        var (images, audit) = (step.State.Images.ToArray(), step.State.Audit);
-
-        // The leader comes last. Timers add log entries meanwhile, and the follower's copy must not be ahead.
-        foreach (var (at, node) in step.Nodes.Index().Where(one => one.Item.IsInUse)
-            .OrderBy(one => one.Item == step.Leader))
-            images[at] = await DiskCopies.CopyAsync(node.Node, images[at], stop);
+        var nodes = step.Nodes.Select(node => node.IsInUse ? node.Node : null).ToList();
+        var images = await DiskCopies.CopyAllAsync(nodes, step.Leader.Node, step.State.Images, stop);
+        var audit = step.State.Audit;
         foreach (var key in step.Cluster.KeyService is null
             ? [] : images.Select(DecodedDisk.ReadSidecar).SelectMany(sidecar => sidecar?.Keys.Values ?? []))
         {
