@@ -9,7 +9,8 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Reports the candidate's measurements. One fails only if it is clearly worse than the base's, twice in a row.
+/// Reports the candidate's measurements. One that is clearly worse than the base's is repeated until the
+/// <see cref="Rule"/> decides.
 /// </summary>
 /// <param name="measureCandidate">Takes every kind of measurement, in order, on a new node.</param>
 /// <param name="measureBase">The same for the base; null if there is none.</param>
@@ -18,7 +19,8 @@ internal sealed class MeasurementComparison(
     Func<Task<ImmutableArray<Measurement>>>? measureBase,
     IStoredOutcomes? stored)
 {
-    private const int Trials = 2;
+    private static readonly TriedFinding Untried =
+        new(Severity.Change, EvidenceThreshold.Call, default, default(Tally)) { IsRacy = true };
 
     /// <summary>The steps that come before the measurements.</summary>
     public static ImmutableArray<string> Rollout { get; } =
@@ -26,24 +28,36 @@ internal sealed class MeasurementComparison(
 
     public async Task<TwinReport> RunAsync(TwinReport empty, ImmutableArray<ApprovalLine> approvals)
     {
-        var (now, suspects) = (ImmutableArray<Measurement>.Empty, new List<(Measurement Old, Measurement Now)>());
-        for (var trial = 0; trial == 0 || (trial < Trials && suspects is not []); trial++)
+        var seen = new Dictionary<MeasurementKind, (Measurement Old, Measurement Now)>();
+        var tried = new Dictionary<MeasurementKind, TriedFinding>();
+        ImmutableArray<Measurement> now;
+        do
         {
             now = await measureCandidate();
             var old = measureBase is null || now.All(IsSettled) ? [] : await measureBase();
             foreach (var one in old.Where(one => one.Excess is not null))
                 stored?.Add(one.Name, $"{one.Excess}");
-            suspects = [.. old.Zip(now).Where(pair => IsSuspect(pair.First, pair.Second)
-                && (trial == 0 || suspects.Exists(earlier => earlier.Now.Kind == pair.Second.Kind)))];
+            var worse = old.Zip(now).Where(pair => IsSuspect(pair.First, pair.Second)).ToList();
+            worse.ForEach(pair => seen[pair.Second.Kind] = pair);
+            foreach (var kind in seen.Keys)
+            {
+                var (found, shows) = (tried.GetValueOrDefault(kind, Untried), worse.Contains(seen[kind]));
+                tried[kind] = found with { Candidate = found.Candidate.Add(shows), Base = found.Base?.Add(false) };
+            }
         }
+        while (tried.Values.Any(Rule.NeedsTrial));
 
-        var passed = now.Where(one => one.Excess is not null && !suspects.Exists(pair => pair.Now == one));
+        var suspects = seen.Values.Where(one => Rule.Decide(tried[one.Now.Kind]) != Ruling.Absent).ToList();
+        var proven =
+            suspects.FindAll(one => one.Now.Failure is null && Rule.Decide(tried[one.Now.Kind]) == Ruling.Worse);
+        var passed = now.Where(one => one.Excess is not null && !suspects.Exists(pair => pair.Now.Kind == one.Kind));
         return empty with
         {
             Measurements = now,
-            Differences = [.. suspects.Where(one => one.Now.Failure is null).Select(one => Describe(one.Old, one.Now))],
-            Doubts = [.. suspects.Where(one => one.Now.Failure is not null)
-                .Select(one => $"only on the base could the suite measure {one.Now.Subject}: {one.Now.Failure}")],
+            Differences = [.. proven.Select(one => Describe(one.Old, one.Now))],
+            Doubts = [.. suspects.Except(proven).Select(one => one.Now.Failure is { } failure
+                ? $"only on the base could the suite measure {one.Now.Subject}: {failure}"
+                : $"{one.Now.Subject} measured worse than on the base in {tried[one.Now.Kind].Candidate} tries")],
             ExpiredExamples = [.. approvals.Where(line => passed.Any(one => line.Example == NameExample(one)))
                 .Select(line => line.Key)],
         };

@@ -22,16 +22,37 @@ internal sealed class MeasurementComparisonTests
     [TestCase(Calls, 14, 15, false)]
     public async Task Only_a_clearly_worse_figure_fails(MeasurementKind kind, int old, int now, bool fails)
     {
-        var report = await CompareAsync([Create(kind, now), Create(kind, now)], [Create(kind, old), Create(kind, old)]);
+        var report = await CompareAsync([Create(kind, now)], [Create(kind, old)]);
 
         Assert.That(report.Differences.Count(report.Fails), Is.EqualTo(fails ? 1 : 0));
         Assert.That(report.Measurements.Single().Excess, Is.EqualTo(now));
     }
 
     [Test]
-    public async Task A_base_that_only_began_to_compress_late_fails_nothing() => Assert.That(
-        (await CompareAsync([Create(Sizes, 30), Create(Sizes, 30)], [Create(Sizes, 0), Create(Sizes, 30)])).Differences,
-        Is.Empty);
+    public async Task A_base_that_only_began_to_compress_late_fails_nothing()
+    {
+        var report = await CompareAsync([Create(Sizes, 30)], [Create(Sizes, 0), Create(Sizes, 30)]);
+
+        Assert.That(report.Differences, Is.Empty);
+        Assert.That(report.Doubts, Is.Empty);
+    }
+
+    [Test]
+    public async Task One_good_figure_does_not_clear_a_worse_one_that_recurs()
+    {
+        var report = await CompareAsync([Create(Calls, 14), Create(Calls, 0), Create(Calls, 14)], [Create(Calls, 0)]);
+
+        Assert.That(report.Differences.Count(report.Fails), Is.EqualTo(1));
+    }
+
+    [Test]
+    public async Task A_worse_figure_that_is_seen_only_twice_is_a_doubt()
+    {
+        var report = await CompareAsync([Create(Calls, 14), Create(Calls, 14), Create(Calls, 0)], [Create(Calls, 0)]);
+
+        Assert.That(report.Differences, Is.Empty);
+        Assert.That(report.Doubts.Single(), Does.Contain("worse than on the base in 2 of "));
+    }
 
     [TestCase(true, 0)]
     [TestCase(false, 1)]
@@ -40,7 +61,7 @@ internal sealed class MeasurementComparisonTests
         var broken = new Measurement(Calls) { Failure = "the node exited" };
         var old = isShared ? broken : Create(Calls, 14);
 
-        Assert.That((await CompareAsync([broken, broken], [old, old])).Doubts, Has.Length.EqualTo(doubts));
+        Assert.That((await CompareAsync([broken], [old])).Doubts, Has.Length.EqualTo(doubts));
     }
 
     [Test]
@@ -61,7 +82,7 @@ internal sealed class MeasurementComparisonTests
     public async Task A_worse_figure_is_stored_and_can_be_reproduced_and_approved_until_it_is_gone()
     {
         using var folder = TemporaryFolder.Create("measure");
-        var report = await CompareAsync([Create(Calls, 14), Create(Calls, 14)], [Create(Calls, 0), Create(Calls, 0)]);
+        var report = await CompareAsync([Create(Calls, 14)], [Create(Calls, 0)]);
         report.Write(folder.Path);
         var (read, worse) = (TwinReport.Read(folder.Path)!, report.Differences.Single());
         var approved = new ApprovedChanges("approved.txt", worse.Approval!);
@@ -75,7 +96,7 @@ internal sealed class MeasurementComparisonTests
 
     private static Measurement Create(MeasurementKind kind, int excess) => new(kind) { Low = 3, High = 3 + excess };
 
-    /// <summary>Each build gives its figures in turn, and throws if it is measured more often.</summary>
+    /// <summary>Each build gives its figures in turn, and then repeats the last. Without any, it throws.</summary>
     private static Task<TwinReport> CompareAsync(
         Measurement[] now, Measurement[] old, IStoredOutcomes? stored = null, ApprovedChanges? approvals = null)
     {
@@ -83,6 +104,7 @@ internal sealed class MeasurementComparisonTests
             .RunAsync(Empty, approvals?.Lines ?? []);
 
         static Func<Task<ImmutableArray<Measurement>>> Serve(Queue<Measurement> figures) =>
-            () => Task.FromResult<ImmutableArray<Measurement>>([figures.Dequeue()]);
+            () => Task.FromResult<ImmutableArray<Measurement>>(
+                [figures.Count > 1 ? figures.Dequeue() : figures.Peek()]);
     }
 }
