@@ -11,7 +11,7 @@ internal sealed class Capacity(int cores)
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The threads per core below which more work is admitted, and above which less.</summary>
-    private const double LowBacklog = 8, HighBacklog = 14;
+    private const double LowBacklog = 4, HighBacklog = 8;
 
     /// <summary>The threads per core below which a core is often idle, and from which silence proves nothing.</summary>
     private const double IdleBacklog = 3, StarvingBacklog = 24;

@@ -44,7 +44,7 @@ internal sealed class WorkQueueTests : IDisposable
     {
         Enter(WorkKind.Run, count: 5);
         Wait(seconds: 1);
-        _machine.Backlog = 16;
+        _machine.Backlog = 9;
         Wait(seconds: 60);
 
         Assert.That(_queue.Limit, Is.InRange(2, 2.7));
