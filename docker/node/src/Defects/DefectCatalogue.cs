@@ -192,6 +192,8 @@ internal static class DefectCatalogue
         new TemporaryStoreKept(),
         new RotationLiftsEpochGuards(),
         .. UpstreamNodeDefects.Past,
+        new OneDecryptionFails(1),
+        new OneDecryptionFails(20),
     ];
 
     /// <summary>Returns the node's replaceable components with the named defects planted.</summary>
