@@ -36,7 +36,7 @@ internal sealed class FailedDecryptionTests : IDisposable
     public Task A_request_file_does_not_pass() => AssertNamedAsync(
         1,
         "repro",
-        Write("own.txt", "SET k${ns} v\nGET k${ns}\nGET k${ns} => \"v\"\n"),
+        Write("own.txt", "encrypted\nSET k${ns} v\nGET k${ns}\nGET k${ns} => \"v\"\n"),
         "--store",
         _folder.At("store"));
 
