@@ -53,13 +53,14 @@ internal sealed class LawfulLives(IReadOnlyList<KnownIssue> open)
             Sequels: ["lead-each", "rolling-restart", "restart-follower"]),
     ];
 
-    /// <summary>The lives with a long history of keys, and with a replay of compressed values.</summary>
+    /// <summary>The lives with a long history of keys and late repeats, and with a replay of compressed values.</summary>
     private static readonly string[][] Histories =
     [
         [
             Life.Cluster, Bootstrap, "rotate 2 times", Storage, "rotate 2 times", Raft, "rotate 26 times",
-            "absent rotate 4 times", RotateStorage, $"repeat {RotateStorage} new-id", RotateRaft,
-            $"repeat {RotateRaft} new-id", "snapshot", "graceful-restart rotating",
+            $"repeat {Storage}", $"repeat {Raft}", "absent rotate 4 times", RotateStorage,
+            $"repeat {RotateStorage} new-id", RotateRaft, $"repeat {RotateRaft} new-id", "snapshot",
+            "graceful-restart rotating",
         ],
         [Life.Pair, Bootstrap, Storage, "compressible", "delete sidecar+store+log"],
     ];

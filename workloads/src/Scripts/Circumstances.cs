@@ -12,6 +12,9 @@ namespace Elastickv.Jepsen.Workloads.Scripts;
 /// </remarks>
 internal sealed class Circumstances(StepContext step, KeyCalls calls)
 {
+    /// <summary>The milliseconds in which a slow key service answers a leader's checks of a bootstrap.</summary>
+    private const int SlowCall = 5000;
+
     private static readonly TimeSpan Period = StepContext.TimerPeriod, Poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The delay of each request to a slow key service.</summary>
@@ -138,10 +141,11 @@ internal sealed class Circumstances(StepContext step, KeyCalls calls)
         if (Service.Affected == 0)
             return;
 
-        // A leader may ask the service before it proposes, so a failure must outlast the whole call.
-        var awaitsCall = outage is { Inner: KeyCall, State: not KeyServiceState.Slow };
+        // A leader may ask the service before it proposes, so an outage must outlast the call. A slow service would
+        // hold up a rotation for each old key, so it lasts only until the nodes have begun to apply the change.
+        var awaitsCall = outage.Inner is KeyCall;
         if (awaitsCall)
-            await begun;
+            await (outage.State == KeyServiceState.Slow ? Task.WhenAny(begun, step.SleepAsync(SlowCall)) : begun);
 
         // Vault's client retries a lost connection for up to 4.5 s.
         var affected = outage.Inner is ClusterStep.RestartFollower { Rotates: false } ? [step.Subject] : step.Nodes;
