@@ -53,7 +53,7 @@ internal sealed class LawfulLives(IReadOnlyList<KnownIssue> open)
             Sequels: ["lead-each", "rolling-restart", "restart-follower"]),
     ];
 
-    /// <summary>The lives with a long history of keys and late repeats, and with a replay of compressed values.</summary>
+    /// <summary>The lives with many keys and late repeats, and with a replay of compressed values.</summary>
     private static readonly string[][] Histories =
     [
         [
