@@ -115,9 +115,9 @@ internal sealed class ApprovedChanges(string path, ImmutableArray<ApprovalFile> 
             items.All(item => lines.Any(line => line.Names(wanted.Direction, wanted.Subject, item)));
     }
 
-    /// <summary>Checks whether a changed reply has a line's very example.</summary>
+    /// <summary>Checks whether a changed reply has a line's very example. A life only quotes its line.</summary>
     private static bool IsFoundAgain(ApprovalLine line, IEnumerable<TwinDifference> differences) =>
-        line.Protocol is not null && differences.Any(one => one.Line?.HasSameExample(line) == true);
+        line.Protocol is not null && differences.Any(one => !one.IsOfLife && one.Line?.HasSameExample(line) == true);
 
     private static bool Counts(ApprovalLine line, IEnumerable<TwinDifference> differences, IEnumerable<string> shown) =>
         line.Requests is null || shown.Contains(line.Key, StringComparer.Ordinal) || IsFoundAgain(line, differences);
