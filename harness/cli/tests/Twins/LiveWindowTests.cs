@@ -22,10 +22,11 @@ internal sealed class LiveWindowTests
 
     /// <summary>Each defect is a bug that elastickv once had. Only one of the two builds shows the sign.</summary>
     /// <remarks>
-    /// On a busy machine a request outlasts its window though nothing blocks it. A comparison then repeats the life,
-    /// and so does this test.
+    /// On a busy machine a request outlasts its window though nothing blocks it. A comparison then repeats the life
+    /// when the machine has room, and so does this test.
     /// </remarks>
-    [Retry(6)]
+    [Category("Exclusive")]
+    [Retry(3)]
     [TestCase("rewrites-unregistered", $"{Encrypted}, hold request rotate-storage send rewrite", "the rewrite waits")]
     [TestCase(
         "lock-per-port",
