@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -38,6 +39,7 @@ internal sealed class DiskCopiesTests
     }
 
     /// <summary>A node whose log has one byte for each entry. Time passes after each call.</summary>
+    [SuppressMessage("Performance", "CA1852", Justification = "DispatchProxy derives from it at run time.")]
     internal class Voter : DispatchProxy
     {
         public bool IsPaused { get; private set; }
