@@ -14,8 +14,9 @@ internal sealed class PackageWingsTests
     public void Only_the_container_module_references_the_Docker_libraries(string package) => IsKnownOnlyTo(Containers, package);
 
     [Test]
-    public void Only_containers_and_the_node_command_line_reference_our_Testcontainers_module() =>
-        IsKnownOnlyTo([.. Containers, "harness/src/Clusters/NodeCommandLine.cs"], "Testcontainers.Elastickv");
+    public void Only_containers_and_the_node_command_lines_reference_our_Testcontainers_module() => IsKnownOnlyTo(
+        [.. Containers, "harness/src/Clusters/NodeCommandLine.cs", "harness/src/Clusters/ShellNodes.cs"],
+        "Testcontainers.Elastickv");
 
     [Test]
     public void Only_the_archive_references_Npgsql() => IsKnownOnlyTo(Archive, "Npgsql");

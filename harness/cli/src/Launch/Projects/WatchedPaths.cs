@@ -40,8 +40,8 @@ internal sealed class WatchedPaths(ProjectFile? project, string[] pathspecs)
     {
         if (project is null || ProjectFile.FindRepository(project.Folder) is not { } root)
             return [];
-        return project.Entries.Where(entry => entry.Key is
-            { Value: ProjectValue.Path or ProjectValue.Paths, Name: not ("store" or "node-binary" or "admin-binary") })
+        return project.Entries.Where(entry => entry.Key.Value is ProjectValue.Path or ProjectValue.Paths)
+            .Where(entry => entry.Key.Name is not ("store" or "node-binary" or "admin-binary"))
             .SelectMany(entry => entry.Values).Append(project.FullName)
             .Where(path => path.StartsWith(root + Path.DirectorySeparatorChar, StringComparison.Ordinal))
             .Select(path => $":(top,literal){Path.GetRelativePath(root, path)}");
