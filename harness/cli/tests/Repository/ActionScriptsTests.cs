@@ -178,8 +178,8 @@ internal sealed class ActionScriptsTests
         var packages = Directory.GetFiles(Path.Combine(Checkout.Root, ".github/action"), "*.lock")
             .SelectMany(file => File.ReadLines(file).Skip(1)).Distinct().ToList();
 
-        Assert.That(packages, Is.Not.Empty.And.All.Match("^https://conda.anaconda.org/conda-forge/.+#[0-9a-f]{64}$"));
-        Assert.That(packages.Select(url => string.Join('-', Path.GetFileName(url).Split('-')[..^2])), Is.Unique);
+        Assert.That(packages, Is.Not.Empty.And.All.Match(@"^[^=]+==[^=]+=[^=]+\[sha256=[0-9a-f]{64}\]$"));
+        Assert.That(packages.Select(package => package.Split('=')[0]), Is.Unique);
     }
 
     [Test]
