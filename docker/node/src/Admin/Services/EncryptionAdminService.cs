@@ -32,7 +32,7 @@ public sealed class EncryptionAdminService : IDisposable
         var proposer = new EntryProposer(consensus);
         WriterChecks writers = steps.Writers(consensus, state);
         _gate = new MutationGate(steps.Confirming(consensus), steps.Mutating(state));
-        _queries = new SidecarQueries(consensus, steps.Telling(state));
+        _queries = new SidecarQueries(consensus, steps.Telling(state), state);
         var polling = steps.Polling(probe);
         var capability = new CapabilityCheck(consensus, polling, _queries.Capability, time);
         var cutover = new CapabilityCheck(consensus, polling, _queries.Capability, time) { ShouldPoll = steps.PollsForCutover };
