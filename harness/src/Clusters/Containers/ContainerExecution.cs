@@ -43,7 +43,8 @@ internal sealed class ContainerExecution
 
     public async Task PauseAsync()
     {
-        await UnlessEndedAsync(_engine.Containers.PauseAsync(_container, CancellationToken.None));
+        if (!_paused)
+            await UnlessEndedAsync(_engine.Containers.PauseAsync(_container, CancellationToken.None));
         _paused = true;
     }
 
