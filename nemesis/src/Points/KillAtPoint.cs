@@ -65,6 +65,10 @@ internal sealed record KillAtPoint : PointFault
         chance.Seconds(1, 3),
         RestartTime);
 
+    /// <summary>Returns a statement that this fault names and the build lacks; null if there is none.</summary>
+    internal string? FindMissing(PointTable table) =>
+        new[] { At, Then }.FirstOrDefault(name => name is not null && table.Find(name).IsEmpty);
+
     internal override async Task BeforeFirstStartAsync(ICluster cluster, CancellationToken cancellationToken)
     {
         foreach (var node in cluster.Nodes.Where(node => FirstStart && Targets.Contains(node.Id)))
@@ -74,7 +78,7 @@ internal sealed record KillAtPoint : PointFault
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var points = scene.Node(node).Points!;
-        if (new[] { At, Then }.FirstOrDefault(name => name is not null && points.Table.Find(name).IsEmpty) is { } lost)
+        if (FindMissing(points.Table) is { } lost)
             scene.Keeper.NothingToTamper(scene.Node(node), Name, $"this build has no statement {lost}");
         if (!FirstStart)
             await ArmAsync(points, cancellationToken);

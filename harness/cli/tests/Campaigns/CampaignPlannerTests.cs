@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -95,6 +96,26 @@ internal sealed class CampaignPlannerTests
             gaps.Select(gap => (gap.Item.Name, gap.IsWaived)),
             Is.EqualTo([("snapshot-restore", true), ("split-range", true)]));
         Assert.That(CampaignPreflight.ListNightlyFaults([.. night]), Is.Empty);
+    }
+
+    [TestCase("os.Rename", true)]
+    [TestCase("os.Link", false)]
+    public void A_fixed_bug_is_aimed_only_at_a_statement_that_the_build_has(string call, bool isPlanned)
+    {
+        var table = new PointTable(
+            $"store/lsm_store.go\tpebbleStore.swapInTempDBWithMetadata\t{call}\tdisk\t1.1,1.9\t0\n");
+        var subject = Subject(Able) with
+        {
+            Known = new(KnownIssueFile.ReadAll([KnownIssueFile.Shipped])[0], Accepts: true),
+            Support = NodeSupport.Everything with
+            {
+                Abilities = NodeSupport.Everything.Abilities with { Points = table },
+            },
+        };
+
+        var runs = new CampaignPlanner(subject, FaultCatalogue.All).PlanFixedBugs([], isNightly: false);
+
+        Assert.That(runs.Any(run => run.Name == "u-87"), Is.EqualTo(isPlanned));
     }
 
     [Test]

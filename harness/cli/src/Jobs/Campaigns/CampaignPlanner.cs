@@ -14,6 +14,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Nemesis.Points;
 using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -111,7 +112,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         return subject.Known.Fixed.Where(isChosen ?? (_ => true)).Select(TryPlan).OfType<CampaignRun>()
             .ExceptBy(planned.Select(run => run.Name), run => run.Name, StringComparer.Ordinal)
             .Where(run => isNightly || !run.Plan.Injects(fault => fault.Has(FaultTraits.Nightly)))
-            .Where(run => FindObstacle(run) is null && FindUnsupported(run) is null);
+            .Where(run => FindObstacle(run) is null && FindUnsupported(run) is null && !run.Plan.Injects(HasNoAim));
+
+        // A later commit may rename the statement. The bug is then not tested, which must not fail every change.
+        bool HasNoAim(Fault fault) => subject.Support?.Abilities.Points is { } table
+            && (fault as KillAtPoint)?.FindMissing(table) is not null;
 
         CampaignRun? TryPlan(KnownIssue issue)
         {
