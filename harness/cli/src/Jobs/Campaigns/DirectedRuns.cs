@@ -87,7 +87,7 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
 
         // Only an explicit crash sweep needs all its runs. Other campaigns report those that did not fit.
         var dropped = result.Left.RemoveAll(one => targets.IsSweep || own.Contains(one.Id));
-        return new CampaignResult(campaign with { Runs = campaign.Runs.RemoveRange(dropped) }, result.Outcomes);
+        return new(result.Campaign with { Runs = result.Campaign.Runs.RemoveRange(dropped) }, result.Outcomes);
     }
 
     private CrashSweep CreateSweep(CampaignResult result) => new(
