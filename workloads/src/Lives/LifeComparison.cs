@@ -70,8 +70,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// <inheritdoc cref="LifeReplays.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
 
-    public LifeCoverage Coverage =>
-        LazyInitializer.EnsureInitialized(ref field, () => new(Guards, Features) { NeedsAllCases = GuardTime is null });
+    public LifeCoverage Coverage => LazyInitializer.EnsureInitialized(
+        ref field, () => new(Guards, Features, ListPlanned()) { NeedsAllCases = GuardTime is null });
 
     private CancellationToken Stop => _work.End;
 
@@ -91,7 +91,12 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var findings = new LifeFindings(bugs, Approvals);
         var report = new LifeReport(findings, empty, Approvals) { KeepFiles = trial => Log?.KeepFiles(trial) };
         _excuses = new LifeExcuses(findings, Log, MayExcuse);
-        _replays = new LifeReplays(findings, report, lanes, Record, Print) { Proven = Proven, Sighted = Sighted };
+        _replays = new LifeReplays(findings, report, lanes, Record, Print)
+        {
+            Proven = Proven,
+            Sighted = Sighted,
+            Taken = Coverage.AddWork,
+        };
         (_explorer, _began) = (new LifeExplorer(empty.Seed), time.GetTimestamp());
         _ = work.Start(() => SearchAsync(findings));
         await work.TryWaitAsync();
@@ -116,6 +121,12 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
             _opened.Add(trial);
         }
     }
+
+    /// <summary>Lists the steps of the listed bugs' lives and of the guard cases, with their likely endings.</summary>
+    private IEnumerable<Life> ListPlanned() => LifeBugs.ListShortest([.. bugs.Closed, .. bugs.Open])
+        .SelectMany(life => life.ListPrefixes())
+        .Concat(Guards.SelectMany(one => (Endings?.Expect(one.Life) ?? one.Life).ListPrefixes(one.Phase.Depth)))
+        .Where(life => !life.IsStopped);
 
     private async Task SearchAsync(LifeFindings findings)
     {

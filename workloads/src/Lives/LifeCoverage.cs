@@ -6,11 +6,9 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>Counts what a comparison of lives has checked, and says what it has not. It is thread-safe.</summary>
 /// <param name="guards">All guard cases of the comparison.</param>
-internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives features)
+/// <param name="planned">The steps that the required lives take beyond tier 0.</param>
+internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives features, IEnumerable<Life> planned)
 {
-    /// <summary>The processor time of a guard case, a window and a life of a cluster, in basic steps.</summary>
-    private const double StepsPerCase = 1.5, StepsPerWindow = 4, StepsPerCluster = 20;
-
     private static readonly string[] Tiers =
     [
         "calls, restarts and faults after the rollout",
@@ -25,8 +23,8 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
     private readonly SortedSet<string> _unsupported = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _off = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
-    private int _equal, _decrypted, _longest, _cases, _skippedCases, _ruledOutCases, _starved;
-    private double _caseSteps;
+    private readonly int _plannedWork = planned.Sum(Weigh);
+    private int _equal, _decrypted, _longest, _cases, _skippedCases, _ruledOutCases, _starved, _work;
 
     public int Steps { get; private set; }
 
@@ -35,6 +33,9 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
 
     /// <summary>Whether all guard cases are required.</summary>
     public bool NeedsAllCases { get; init; }
+
+    /// <summary>Counts a step as progress at once, since a long life is checked only at its end.</summary>
+    public void AddWork(Life step) => Interlocked.Add(ref _work, Weigh(step));
 
     /// <param name="passed">The trials from which their life may be extended.</param>
     public void AddSteps(List<LifeTrial> trials, List<LifeTrial> passed)
@@ -60,7 +61,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         lock (_lock)
         {
             _ruledOutCases += trials.Any(trial => trial.Candidate.RefusesAbsentMember) ? 1 : 0;
-            (_cases, _caseSteps) = (_cases + 1, _caseSteps + Weigh(guard));
+            _cases++;
             _skippedCases += last.Candidate.IsUnsupported ? 1 : 0;
             _lacking.UnionWith(last.Candidate.IsUnsupported ? [last.Candidate.Lacks ?? last.Life.Step.Name] : []);
         }
@@ -79,11 +80,11 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         lock (_lock)
         {
             var all = LifeExplorer.CountBasicSteps(_unsupported);
-            var basic = Tier > 0 ? all : Math.Min(Steps, all);
-            var text = _cases == 0 && Tier == 0 ? WorkShare.Of(basic, all, "basic steps").Text
+            var text = _cases == 0 && Tier == 0 ? WorkShare.Of(Math.Min(Steps, all), all, "basic steps").Text
                 : _cases < guards.Count ? WorkShare.Of(_cases, guards.Count, "guard cases").Text
                 : $"{Steps} steps of lives";
-            return new((basic + _caseSteps) / (all + guards.Sum(Weigh)), text);
+            var done = Math.Min(0.99, _work / (double)(all + _plannedWork));
+            return new(Tier > 0 && _cases == guards.Count ? 1 : done, text);
         }
     }
 
@@ -132,6 +133,6 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         };
     }
 
-    private static double Weigh(GuardCase guard) =>
-        guard.Life.IsCluster ? StepsPerCluster : guard.Life.HasVoters ? StepsPerWindow : StepsPerCase;
+    /// <summary>Returns the processor time of a step, in those of a lone node. Voters also idle in elections.</summary>
+    private static int Weigh(Life step) => step.Size.Nodes * (step.HasVoters ? 2 : 1);
 }

@@ -29,6 +29,9 @@ internal sealed class LifeEndings(bool asksAll)
         return once.Then(LawfulSteps.RecoverName);
     }
 
+    /// <summary>Returns a life with the ending that it will probably get, for an estimate of the time.</summary>
+    public Life Expect(Life life) => life.IsCluster || (asksAll && !life.IsDamaged) ? Complete(life) : life;
+
     /// <summary>Returns the life of these trials with its ending; null if it gets none.</summary>
     public Life? Find(List<LifeTrial> trials)
     {

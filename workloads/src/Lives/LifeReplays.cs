@@ -44,6 +44,9 @@ internal sealed class LifeReplays(
     /// <summary>Is called at once with a line about each grave harm that is new, before any replay.</summary>
     public Action<string>? Sighted { get; init; }
 
+    /// <summary>Is called after each step.</summary>
+    public Action<Life>? Taken { get; init; }
+
     /// <summary>Is called with each failure when it is confirmed, and again when it is shrunk and drawn.</summary>
     public Action<TwinDifference>? Proven { get; init; }
 
@@ -56,6 +59,7 @@ internal sealed class LifeReplays(
     public async Task<LifeTrial> RunAsync(Life life, TrialKind kind, LifeLane lane, CancellationToken stop)
     {
         var trial = await lane.RunAsync(life, kind, stop);
+        Taken?.Invoke(life);
         Keep(trial);
         return trial;
     }
@@ -69,6 +73,7 @@ internal sealed class LifeReplays(
         var kept = 0;
         var trials = await lane.RunStepsAsync(whole, after, stop, all =>
         {
+            Taken?.Invoke(all[^1].Life);
             if (all[^1].ShowsHarm || all[^1].IsStarved)
                 KeepRest(all);
         });

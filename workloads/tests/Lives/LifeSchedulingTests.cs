@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
@@ -31,6 +32,23 @@ internal sealed class LifeSchedulingTests
         Assert.That(shares[1].Text, Does.Match($@"^\d+ of {LifeExplorer.CountBasicSteps([])} basic steps$"));
         Assert.That(shares[^1].Text, Does.EndWith("of 12 guard cases"));
         Assert.That(comparison.Coverage.Measure().Done, Is.EqualTo(1).Within(1e-9));
+    }
+
+    [Test]
+    public void A_long_life_makes_progress_before_it_ends()
+    {
+        var endings = new LifeEndings(asksAll: true);
+        List<GuardCase> cases = [.. LawfulLives.ListShort([]), .. GuardTable.Cases];
+        var coverage = new LifeCoverage(
+            cases, new(FeatureSurvey.Empty), cases.SelectMany(one => endings.Expect(one.Life).ListPrefixes()));
+
+        var shares = cases[0].Life.ListPrefixes().ConvertAll(step =>
+        {
+            coverage.AddWork(step);
+            return coverage.Measure().Done;
+        });
+
+        Assert.That(shares, Is.Unique.And.Ordered.And.All.InRange(1e-6, 0.1));
     }
 
     [Test]

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Jobs.Points;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -15,8 +16,8 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
     /// <summary>The weight of the initial estimate, in seconds of finished runs.</summary>
     private const double PriorSeconds = 150;
 
-    /// <summary>The seconds of runs that a crash sweep needs for each disk call.</summary>
-    private const double SecondsPerDiskCall = 60;
+    /// <summary>The seconds of runs for each disk call that is swept, and of each repeat with delays.</summary>
+    private const double SecondsPerAim = 60;
 
     /// <summary>About as many disk calls as elastickv has, for a build that was not probed.</summary>
     private const int UsualDiskCalls = 130;
@@ -27,10 +28,12 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
     public static TimeSpan EstimateRuns(CampaignOrder order, IEnumerable<CampaignEntry> finished)
     {
         var left = new RunBudget(order, finished, order.Budget, TimeProvider.System).FindLeft();
-        var calls = order.Points?.DiskCalls.Length ?? (UsualDiskCalls / order.Shard.Count);
-        var needed = order.Kind.SweepsAllPoints ? TimeSpan.FromSeconds(calls * SecondsPerDiskCall / order.Jobs)
-            : order.AddsRuns ? left
-            : TimeSpan.FromMinutes(Create(order, Environment.ProcessorCount).MinutesLeft(finished));
+        var directed = order.Points is { } points
+            ? points.DiskCalls.Length + (points.Delayed.IsEmpty ? 0 : DelayPlans.RepeatedRuns)
+            : order.Kind.SweepsAllPoints ? UsualDiskCalls / order.Shard.Count : 0;
+        var needed = order.Campaign.FillsBudget ? left
+            : TimeSpan.FromMinutes(Create(order, Environment.ProcessorCount).MinutesLeft(finished))
+                + TimeSpan.FromSeconds(directed * SecondsPerAim / order.Jobs);
         return left == Timeout.InfiniteTimeSpan || needed < left ? needed : left;
     }
 

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -6,6 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Scheduling;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -14,6 +17,10 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<CampaignEntry> recorded, TextWriter output)
     : ICampaignObserver
 {
+    /// <summary>How much longer a run takes beside other work, and the share from which it waits for its end.</summary>
+    private const double Slowdown = 1.5, MaxShare = 0.95;
+
+    private readonly ConcurrentDictionary<string, Func<double>> _running = new(StringComparer.Ordinal);
     private readonly HashSet<string> _ended = new(recorded.Select(entry => entry.Id), StringComparer.Ordinal);
 
     /// <summary>Whether to omit the start line of first attempts.</summary>
@@ -24,12 +31,21 @@ internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<Campaign
     /// <summary>The runs that have ended. Any thread may ask.</summary>
     public int Done => _ended.Count;
 
-    /// <summary>The runs that are needed or have begun. Any thread may ask.</summary>
-    public int Total { get; private set; } =
+    /// <summary>The runs that are needed or have begun.</summary>
+    private int Total { get; set; } =
         campaign.Runs.Count(run => !run.IsSpare || recorded.Any(entry => entry.Id == run.Id));
+
+    /// <summary>Measures the runs that have ended, and the elapsed part of the others. Any thread may ask.</summary>
+    public WorkShare Measure() => WorkShare.Of(Done, Total, "runs") with
+    {
+        Done = (Done + _running.Values.Sum(measure => measure())) / Math.Max(1, Total),
+    };
 
     public void Begins(CampaignRun run, int done, TimeSpan expected)
     {
+        var clock = Stopwatch.StartNew();
+        if (!_ended.Contains(run.Id))
+            _running[run.Id] = () => Math.Min(MaxShare, clock.Elapsed / (Slowdown * expected));
         Total += run.IsSpare && !_ended.Contains(run.Id) ? 1 : 0;
         var text = string.Create(CultureInfo.InvariantCulture, $"{run.Id} (about {expected.TotalSeconds:0} s)");
         if (_ended.Contains(run.Id))
@@ -40,6 +56,7 @@ internal sealed class CampaignProgress(Campaign campaign, IReadOnlyList<Campaign
 
     public void Ended(CampaignOutcome outcome)
     {
+        _running.TryRemove(outcome.Run.Id, out _);
         _ended.Add(outcome.Run.Id);
         var reason = Describe(outcome) is { Length: > 0 } text ? $": {text}" : "";
         Write(

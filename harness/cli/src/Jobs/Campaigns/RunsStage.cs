@@ -44,7 +44,7 @@ internal sealed class RunsStage(CampaignOrder order, ImmutableArray<Fault> fault
             };
             part.Measure = () => planned.FillsBudget
                 ? new(1 - (budget.UntilEnd / whole), $"{progress.Done} runs")
-                : WorkShare.Of(progress.Done, progress.Total, "runs");
+                : progress.Measure();
             return new CampaignRunner(CarryOutAsync, context.Journal, progress, context.Queue)
             {
                 Jobs = order.Jobs,

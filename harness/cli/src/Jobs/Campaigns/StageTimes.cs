@@ -16,10 +16,10 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignStage> stages, string? baseFolder = null)
 {
     /// <summary>The part of a campaign's time that is left if the base's answers are stored.</summary>
-    private const double StoredShare = 0.6;
+    private const double StoredShare = 0.8;
 
-    /// <summary>The part of its time that a stage adds if it runs beside a longer one.</summary>
-    private const double BesideShare = 0.3;
+    /// <summary>The part of its time that a stage adds if it shares the processors with a longer one.</summary>
+    private const double BesideShare = 0.7;
 
     private const int MaxSamples = 5;
 

@@ -12,8 +12,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Points;
 /// <summary>Creates plans that inject delays at instrumentation points.</summary>
 internal static class DelayPlans
 {
+    public const int RepeatedRuns = 4;
+
     private const string Step = "delays";
-    private const int RepeatedRuns = 4;
 
     /// <summary>Returns the run's plan with delays on all nodes for its whole duration.</summary>
     public static (string Name, Plan Plan) AddDelays(CampaignRun run, IReadOnlyList<Point> points)
