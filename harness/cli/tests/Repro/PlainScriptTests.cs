@@ -29,7 +29,7 @@ internal sealed class PlainScriptTests
         var (_, output) = await Checkout.RunAsync(
             "env", "-C", folder.At(""), $"TMPDIR={folder.At("")}", $"PORTS={FindFreePorts()}", "bash", "bug.sh");
 
-        Assert.That(output, Does.Match("(?s)bootstrapped .*n1 is down:.*local_epoch rollback after raft replay"));
+        Assert.That(output, Does.Match("(?s)bootstrapped .*n1 is down:.*cluster already bootstrapped"));
 
         async Task AddProgramAsync(string name, string command)
         {
