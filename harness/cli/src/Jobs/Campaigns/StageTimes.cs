@@ -19,7 +19,7 @@ internal sealed class StageTimes(CampaignOrder order, IReadOnlyList<ICampaignSta
     private const double StoredShare = 0.8;
 
     /// <summary>The part of its time that a stage adds if it shares the processors with a longer one.</summary>
-    private const double BesideShare = 0.7;
+    private const double BesideShare = 0.4;
 
     private const int MaxSamples = 5;
 

@@ -120,7 +120,7 @@ internal sealed class TableSession(TwinSession session, DifferenceJudge judge, S
             CountRunning = () => baseline.RunningNodes + candidate.RunningNodes,
         };
         var duration = _request.Duration + (_request.LeavesRoom ? _request.ExpectedLivesDuration : TimeSpan.Zero);
-        var part = session.Progress.Add(_request.ExpectedLivesDuration / 10);
+        var part = session.Progress.Add(_request.ExpectedLivesDuration / 20);
         part.Measure = () => comparison.Share;
         var report = await _queue.RunAsync(item, () => comparison.RunAsync(empty, session.Fit(duration), stop), stop);
         part.End();
