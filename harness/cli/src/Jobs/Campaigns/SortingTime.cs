@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
-using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
@@ -31,7 +30,7 @@ internal static class SortingTime
         : new[] { order.Budget * FixedShare, new[] { OneProof, order.Budget / 4 }.Min() }.Max();
 
     /// <summary>Returns the part of the budget that the causes found so far take from the runs.</summary>
-    /// <param name="hasFailed">Whether the night has failed already. No plan is repeated then.</param>
+    /// <param name="hasFailed">Whether the night has failed already. Its repeats then get only the fixed part.</param>
     public static TimeSpan Reserve(CampaignOrder order, IEnumerable<CampaignOutcome> runs, bool hasFailed)
     {
         if (hasFailed || order.LastGood is not { } lastGood || lastGood.Node.Node == order.Subjects[0].Node.Node)
@@ -41,11 +40,10 @@ internal static class SortingTime
             Math.Min(seconds * UsualRepeats / order.Jobs, order.Budget.TotalSeconds * MaxReservedShare));
     }
 
-    /// <summary>Lists the new causes whose age matters, each with the run that shows it fastest.</summary>
+    /// <summary>Lists the new causes, each with the run that shows it fastest.</summary>
     public static List<(CampaignOutcome Run, Cause Cause)> ListQuestions(IEnumerable<CampaignOutcome> runs) =>
     [
         .. from same in CauseSorting.ListNew(runs)
-           where !same.Any(one => CauseGravity.IsGrave(one.Cause))
            select same.MaxBy(one => one.Cause.Violations / one.Run.Entry.Seconds),
     ];
 

@@ -62,8 +62,8 @@ internal sealed class LastGoodStage(CampaignOrder order, BaseBuild lastGood, Imm
         open.RemoveAll(one => !Directory.Exists(one.Run.Entry.Folder)
             || _result.Trials.Any(trial => trial.Cause == CauseSorting.Name(one.Cause)));
 
-        // Repeats take minutes, and cannot save a night that has failed.
-        if (open.Count > 0 && !context.HasFailed && FindLeft() > TimeSpan.Zero)
+        // Repeats cannot save a night that has failed, but they say whether to bisect.
+        if (open.Count > 0 && FindLeft() > TimeSpan.Zero)
             await RepeatAsync(open, lastGood with { Budget = FindLeft() }, context);
 
         TimeSpan FindLeft() => budget - TimeProvider.System.GetElapsedTime(began);
