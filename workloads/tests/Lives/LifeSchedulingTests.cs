@@ -37,10 +37,10 @@ internal sealed class LifeSchedulingTests
     [Test]
     public void A_long_life_makes_progress_before_it_ends()
     {
-        var endings = new LifeEndings(asksAll: true);
-        List<GuardCase> cases = [.. LawfulLives.ListShort([]), .. GuardTable.Cases];
+        var (endings, features) = (new LifeEndings(asksAll: true), new FeatureLives(new() { Expected = Feature.All }));
+        List<GuardCase> cases = [.. LawfulLives.ListLong([], seed: 1), .. features.Cases, .. GuardTable.Cases];
         var coverage = new LifeCoverage(
-            cases, new(FeatureSurvey.Empty), cases.SelectMany(one => endings.Expect(one.Life).ListPrefixes()));
+            cases, features, cases.SelectMany(one => endings.Expect(one.Life).ListPrefixes()));
 
         var shares = cases[0].Life.ListPrefixes().ConvertAll(step =>
         {
