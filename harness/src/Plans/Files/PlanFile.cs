@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
@@ -16,6 +17,9 @@ internal static class PlanFile
 
     private static readonly JsonSerializerOptions Writing = Options([]);
 
+    /// <summary>The options for each fault catalogue. Preparing them costs far more than reading a plan.</summary>
+    private static readonly ConcurrentDictionary<ImmutableArray<Fault>, JsonSerializerOptions> Reading = [];
+
     /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">The file cannot be read, or is not a plan that this suite can run.</exception>
     public static Plan Read(string path, ImmutableArray<Fault> faults) => Parse(ReadBytes(path), path, faults);
@@ -25,7 +29,7 @@ internal static class PlanFile
     /// <exception cref="PlanException">It is not a plan that this suite can run.</exception>
     public static Plan Parse(ReadOnlySpan<byte> json, string path, ImmutableArray<Fault> faults)
     {
-        var plan = Parse(json, path, Options(faults));
+        var plan = Parse(json, path, Reading.GetOrAdd(faults, Options));
         PlanValidator.Validate(plan, path);
         try
         {
