@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
 using Elastickv.Jepsen.Checker.Evidence;
 
@@ -7,6 +8,9 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 
 internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
 {
+    /// <summary>Reports read these many times. A field would be copied by <c>with</c>, and become stale.</summary>
+    private static readonly ConditionalWeakTable<RunVerdict, StrongBox<ImmutableArray<Untested>>> Gaps = [];
+
     /// <summary>The root causes of the findings, in order of first appearance.</summary>
     public ImmutableArray<Cause> Causes { get; init; } = [];
 
@@ -34,8 +38,8 @@ internal sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     public ImmutableArray<RecoveryTime> Recoveries { get; init; } = [];
 
     /// <summary>Everything that the checkers report as untested, each item once.</summary>
-    public ImmutableArray<Untested> NotTested => Results.IsDefault ? []
-        : [.. BlindChecks.Merge(Results.Concat(Remaining).SelectMany(result => result.NotTested))];
+    public ImmutableArray<Untested> NotTested => Results.IsDefault ? [] : Gaps.GetValue(this, static run =>
+        new([.. BlindChecks.Merge(run.Results.Concat(run.Remaining).SelectMany(result => result.NotTested))])).Value;
 
     /// <summary>The most severe checker verdict; <see cref="Verdict.Unknown"/> if no checker ran.</summary>
     public Verdict Verdict => Results.IsDefaultOrEmpty ? Verdict.Unknown : Results.Max(result => result.Verdict);
