@@ -160,7 +160,7 @@ soak: build ## Run rollouts without a defect over SEEDS; every one must be valid
 	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  echo "seed $$seed: exit $$code"; [ $$code -eq 0 ] || bad=1; done; exit $$bad
 
-test: ## Run the quick tests; TIER=recorded, slow or all runs others. The last line is N passed, N failed, N skipped
+test: ## Run the quick tests; TIER=recorded, slow, nightly or all runs others. The last line is N passed, N failed, N skipped
 	@CONFIGURATION=$(CONFIGURATION) TIER=$(call text,TIER) .ci/test
 
 .PHONY: flaky

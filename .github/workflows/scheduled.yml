@@ -32,7 +32,10 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq debootstrap
+      # .ci/nightly installs actionlint, vault and moto with it.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/nightly "$PART"
         env:
           PART: ${{ matrix.part }}

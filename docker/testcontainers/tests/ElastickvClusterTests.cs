@@ -25,8 +25,9 @@ public sealed class ElastickvClusterTests
         }
     }
 
-    [Test]
-    public async Task What_is_written_through_one_node_is_read_through_another([Values(1, 3)] int groups)
+    [TestCase(1)]
+    [TestCase(3, Category = "Nightly")]
+    public async Task What_is_written_through_one_node_is_read_through_another(int groups)
     {
         await using var cluster = new ElastickvClusterBuilder(Image).WithNodes(3).WithGroups(groups)
             .WithEncryption().WithCleanUp(false).Build();

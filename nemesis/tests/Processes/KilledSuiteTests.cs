@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Processes;
 
 /// <summary>Whatever a suite does to its machine, kill -9 may end it in the midst of that: the next start must find it and put it right.</summary>
 [Parallelizable(ParallelScope.Children)]
-[Category("Slow")]
+[Category("Nightly")]
 internal sealed class KilledSuiteTests
 {
     /// <summary>Packets are lost between containers only, and there in their own network namespaces, which end with them.</summary>

@@ -38,6 +38,7 @@ internal sealed class BiteTests
     /// <summary>On a busy machine clients may miss the moment; what a fault can never find, it does not find at the third time either.</summary>
     [TestCaseSource(nameof(Names))]
     [Retry(3)]
+    [Category("Nightly")]
     public async Task Each_fault_exposes_its_target_bug(string name)
     {
         var (flaw, fault) = Bites[name];
@@ -47,6 +48,7 @@ internal sealed class BiteTests
 
     /// <summary>Without the fault nobody would know.</summary>
     [Test]
+    [Category("Nightly")]
     public async Task A_buggy_node_is_valid_without_faults([Values] Flaw flaw) => await IsValidAsync(flaw);
 
     [Test]

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.SmallNodes;
 /// in another way than to those of a process.
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
-[Category("Slow")]
+[Category("Nightly")]
 internal sealed class ContainerBiteTests
 {
     private const double Share = 0.3;

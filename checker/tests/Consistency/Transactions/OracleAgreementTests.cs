@@ -36,6 +36,7 @@ internal sealed class OracleAgreementTests
     [TestCase(TransactionModel.RwRegister, "prefix", Visible.Prefix)]
     [TestCase(TransactionModel.ListAppend, "parallel-snapshot-isolation", Visible.WithoutConflict)]
     [TestCase(TransactionModel.RwRegister, "parallel-snapshot-isolation", Visible.WithoutConflict)]
+    [Category("Nightly")]
     public void Verdicts_of_weaker_models_agree_with_their_definitions(TransactionModel model, string consistency, Visible rule)
     {
         var (refuted, partly) = (0, 0);
@@ -60,6 +61,7 @@ internal sealed class OracleAgreementTests
 
     /// <summary>Here neither reads before writes nor time help, so that the order of writes has to be found.</summary>
     [Test]
+    [Category("Nightly")]
     public void Registers_with_ambiguous_write_order_agree_with_brute_force()
     {
         var (valid, refuted) = (0, 0);

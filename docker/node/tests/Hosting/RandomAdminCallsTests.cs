@@ -12,6 +12,7 @@ public sealed class RandomAdminCallsTests
     private const int Callers = 4;
 
     [TestCase(20260822)]
+    [Category("Nightly")]
     public async Task Cluster_takes_writes_after_ten_thousand_random_calls(int seed)
     {
         await using var cluster = new TestCluster(3) { IsCapable = true, Adjust = options => options with { Tuning = new Tuning { HeartbeatMs = 50, ElectionMs = 500 } } };

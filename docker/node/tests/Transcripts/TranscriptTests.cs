@@ -65,7 +65,7 @@ public sealed class TranscriptTests
 
     /// <summary>The halves run in the recorded order, since they share the nodes' script caches.</summary>
     [Test]
-    [Category("Slow")]
+    [Category("Nightly")]
     public async Task Redis_replies_are_the_recorded_ones()
     {
         // Each half also uses the other node, to wake a client that waits.
@@ -94,7 +94,7 @@ public sealed class TranscriptTests
     }
 
     [Test]
-    [Category("Slow")]
+    [Category("Nightly")]
     public async Task Http_responses_are_the_recorded_ones(
         [Values("dynamodb", "s3", "sqs", "dynamodb-more", "sqs-more")] string name,
         [Values(Leader, Follower)] string via)

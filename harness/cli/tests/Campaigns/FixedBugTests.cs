@@ -54,7 +54,7 @@ internal sealed class FixedBugTests
     }
 
     [Test]
-    [Category("Slow")]
+    [Category("Nightly")]
     public async Task A_campaign_and_its_merge_fail_by_the_name_of_a_bug_that_only_its_request_file_shows()
     {
         using var folder = new TestFolder();

@@ -26,7 +26,7 @@ internal sealed class SwarmCoverageTests
 
     /// <summary>Half an hour has time for about so many swarm plans beside its scenarios.</summary>
     [Test]
-    [Category("Slow")]
+    [Category("Nightly")]
     public void Two_dozen_guided_plans_have_every_workload_fault_and_kind_of_cluster([Values(1ul, 2ul)] ulong night)
     {
         var node = Subjects.Name(Driver.Process, null, null, null) with { Previous = "/bin/false" };

@@ -80,6 +80,7 @@ internal sealed class AcceptKnownTests : IDisposable
     [TestCase("unregistered-nonce", 0)]
     [TestCase("wiped-sidecar", 2)]
     [TestCase("scan-panic", 2)]
+    [Category("Nightly")]
     public async Task A_draft_explains_its_run_and_no_further_damage(string name, int code)
     {
         await UnpackAsync(name);

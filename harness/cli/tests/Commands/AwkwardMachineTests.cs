@@ -10,6 +10,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 internal sealed class AwkwardMachineTests
 {
     [Test]
+    [Category("Nightly")]
     public async Task The_callers_proxy_folders_umask_and_soft_limits_change_nothing()
     {
         using var proxy = new TcpListener(IPAddress.Loopback, 0);

@@ -39,6 +39,7 @@ internal sealed partial class ClusterShapeTests : IDisposable
             .IsBadInput("unknown scheme");
 
     [Test]
+    [Category("Nightly")]
     public async Task A_run_keeps_its_token_in_one_file_and_is_judged_without_the_service(
         [Values] KeyServiceKind kind)
     {

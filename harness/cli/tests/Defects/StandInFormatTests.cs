@@ -11,7 +11,7 @@ internal sealed class StandInFormatTests
     [TestCase("snapshot-clear,write-skipped", 3, "canary-leak fsm-snap/", "replica-differs fsm")]
     [TestCase("nonce-count-restarts", 1, "nonce-reused fsm")]
     [TestCase("storage-envelope-skipped,forwarded-writes-clear", 3, "canary-leak fsm.db/", "clear-above-cutover wal/")]
-    [Category("Slow")]
+    [Category("Nightly")]
     public async Task Planted_defects_are_found_on_the_disks(string defects, int nodes, params string[] expected)
     {
         using var folder = new TestFolder();

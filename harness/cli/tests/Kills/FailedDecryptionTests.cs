@@ -20,6 +20,7 @@ internal sealed class FailedDecryptionTests : IDisposable
         AssertNamedAsync(20, "scenario", WriteScenario(), "--seed", "1", "--store", _folder.At("store"));
 
     [Test]
+    [Category("Nightly")]
     public Task A_campaign_does_not_pass() => AssertNamedAsync(
         1,
         "campaign",
@@ -28,6 +29,7 @@ internal sealed class FailedDecryptionTests : IDisposable
         _folder.At("store"));
 
     [Test]
+    [Category("Nightly")]
     public Task A_comparison_does_not_pass() =>
         AssertNamedAsync(20, "twins", "--protocol", "s3", "--duration", "1s", "--output", _folder.At("out"));
 

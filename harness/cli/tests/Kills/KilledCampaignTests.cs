@@ -15,6 +15,7 @@ internal sealed class KilledCampaignTests : IDisposable
     public void Dispose() => Directory.Delete(_store, recursive: true);
 
     [Test]
+    [Category("Nightly")]
     public async Task A_resumed_campaign_keeps_recorded_runs_and_runs_only_the_rest()
     {
         var file = Path.Combine(_store, "two.json");

@@ -20,6 +20,7 @@ internal sealed class KilledShrinkTests : IDisposable
     public void Dispose() => Directory.Delete(_store, recursive: true);
 
     [Test]
+    [Category("Nightly")]
     public async Task A_resumed_shrink_skips_finished_attempts_and_cleans_up_the_killed_run()
     {
         var run = Store();

@@ -47,6 +47,7 @@ internal sealed class PanickingNodeTests : IDisposable
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task A_campaign_that_is_resumed_after_a_signal_does_not_pass()
     {
         WriteNode(start: 2, "/brief-");
@@ -83,6 +84,7 @@ internal sealed class PanickingNodeTests : IDisposable
 
     /// <summary>A bug that plans avoid is confirmed first, and only that cluster is outside the store.</summary>
     [Test]
+    [Category("Nightly")]
     public async Task A_campaign_does_not_pass_after_a_panic_in_a_confirmation()
     {
         WriteNode(start: 1, except: "*/probe/*|*/brief/*");

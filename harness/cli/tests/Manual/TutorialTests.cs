@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
 [TestFixture]
-[Category("Slow")]
+[Category("Nightly")]
 internal sealed class TutorialTests
 {
     /// <summary>The stand-in, with elastickv's bugs, takes the place of the reader's own build.</summary>

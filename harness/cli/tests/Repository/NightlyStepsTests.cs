@@ -66,6 +66,7 @@ internal sealed class NightlyStepsTests
         """;
 
     [Test]
+    [Category("Nightly")]
     public async Task A_regression_fails_every_night_until_it_is_fixed()
     {
         using var folder = new TestFolder();

@@ -49,6 +49,7 @@ internal sealed class WorkflowStepsTests
         """;
 
     [Test]
+    [Category("Nightly")]
     public async Task The_main_branch_fills_the_cache_and_a_pull_request_does_not_run_the_base_again()
     {
         using var folder = new TestFolder();

@@ -36,6 +36,7 @@ internal sealed class EarnedExcuseTests : IDisposable
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task An_avoided_bug_that_the_base_lacks_is_back()
     {
         await WriteAsync("""

@@ -41,6 +41,7 @@ internal sealed class AgainstTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task Only_the_change_that_blinds_a_check_is_unknown()
     {
         using var folder = new TestFolder();

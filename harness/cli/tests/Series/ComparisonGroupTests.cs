@@ -25,6 +25,7 @@ internal sealed class ComparisonGroupTests
     [TestCase(0, 0.99, 900)]
     [TestCase(3, 0.8, 900)]
     [TestCase(13, 0.65, 1200)]
+    [Category("Nightly")]
     public void A_build_passes_against_itself_in_time(int unlisted, double passing, double seconds)
     {
         var results = Simulate(unlisted, addedRate: 0, isAddedListed: false);
@@ -37,6 +38,7 @@ internal sealed class ComparisonGroupTests
     [TestCase(13, 1, false, 0.98)]
     [TestCase(13, 0.7, false, 0.5)]
     [TestCase(0, 1, true, 0.98)]
+    [Category("Nightly")]
     public void A_further_bug_in_one_plan_is_blamed(int unlisted, double rate, bool isListed, double least) =>
         Assert.That(
             Simulate(unlisted, rate, isListed).Count(one => one.Verdict == Verdict.Invalid),

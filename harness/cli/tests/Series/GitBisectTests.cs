@@ -32,6 +32,7 @@ internal sealed class GitBisectTests : IDisposable
     public void Dispose() => _repository.Dispose();
 
     [Test]
+    [Category("Nightly")]
     public async Task Git_bisect_run_finds_a_flaky_bug_past_commits_that_do_not_start()
     {
         await GitAsync("init", "-q");

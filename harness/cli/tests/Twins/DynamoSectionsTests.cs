@@ -7,6 +7,7 @@ internal sealed class DynamoSectionsTests
 {
     /// <summary>The reference node is as strict as DynamoDB, and two equal errors compare nothing.</summary>
     [Test]
+    [Category("Nightly")]
     public async Task The_reference_node_executes_requests_of_every_section()
     {
         using var folder = new TestFolder();

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Lives;
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
 
 [TestFixture]
-[Category("Slow")]
+[Category("Nightly")]
 internal sealed class LiveFeatureTests
 {
     private const string OldKeysRewrapped =

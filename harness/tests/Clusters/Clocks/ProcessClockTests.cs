@@ -53,6 +53,7 @@ internal sealed class ProcessClockTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task The_clock_of_a_static_program_of_Go_is_set()
     {
         if (ProcessClock.UnsupportedReason is { } obstacle)

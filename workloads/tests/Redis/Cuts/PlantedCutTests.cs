@@ -21,6 +21,7 @@ internal sealed class PlantedCutTests
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
     [Test]
+    [Category("Nightly")]
     public Task The_strict_client_fails_unsent_writes_and_never_executed_ones(
         [ValueSource(typeof(Write), nameof(Write.All))] Write write, [Values] bool isFollower) =>
         CheckAsync(ClientKind.Strict, write, isFollower, CutsPerPlace);

@@ -42,6 +42,7 @@ public sealed class CrashSweepTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task Bootstrap() => await SweepAsync(() => _rollout.BootstrapAsync(1, 2));
 
     [Test]
@@ -52,6 +53,7 @@ public sealed class CrashSweepTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task Nodes_recover_from_a_crash_at_any_step_of_the_Raft_cutover()
     {
         await _rollout.BootstrapAsync(1, 2);
@@ -61,6 +63,7 @@ public sealed class CrashSweepTests
 
     [TestCase(Purpose.Storage)]
     [TestCase(Purpose.Raft)]
+    [Category("Nightly")]
     public async Task Rotation(Purpose purpose)
     {
         await ReachLastPhaseAsync();
@@ -68,6 +71,7 @@ public sealed class CrashSweepTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task Rewrap()
     {
         await ReachLastPhaseAsync();
@@ -75,6 +79,7 @@ public sealed class CrashSweepTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task Nodes_recover_from_a_crash_at_any_step_of_a_rewrite_and_retirement()
     {
         await ReachLastPhaseAsync();
@@ -88,6 +93,7 @@ public sealed class CrashSweepTests
 
     /// <summary>A raft key can go only when no log holds an entry under it, so here snapshots are taken and logs shortened meanwhile.</summary>
     [Test]
+    [Category("Nightly")]
     public async Task Nodes_recover_from_a_crash_at_any_step_of_a_Raft_key_retirement()
     {
         _hasSnapshots = true;

@@ -16,7 +16,7 @@ namespace Elastickv.Node.Tests.Hosting.Crashes;
 /// </summary>
 [Parallelizable(ParallelScope.Children)]
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
-[Category("Slow")]
+[Category("Nightly")]
 public sealed class KillSweepTests
 {
     private const int Victim = 2;

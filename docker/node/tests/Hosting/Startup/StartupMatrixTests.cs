@@ -82,6 +82,7 @@ public sealed class StartupMatrixTests
     }
 
     [Test]
+    [Category("Nightly")]
     public async Task Node_killed_at_any_durable_step_of_its_start_starts_again()
     {
         using var directory = new TemporaryDirectory();

@@ -37,6 +37,7 @@ internal sealed class BrowserTests : IDisposable
     [TestCase("#tab-events", 12)]
     [TestCase("#tab-operations", 12)]
     [TestCase("#tab-findings", 5)]
+    [Category("Nightly")]
     public async Task Every_control_can_be_pressed_and_nothing_breaks(string place, int atLeast)
     {
         await OpenAsync("");
