@@ -17,7 +17,7 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 internal sealed class LifeReplays(
     LifeFindings findings, LifeReport report, LifeLanes lanes, Action<LifeTrial> record, Action<string> progress)
 {
-    private const int MaxBroken = 5, MaxPictures = 5;
+    private const int MaxBroken = 20, MaxPictures = 5;
 
     /// <summary>The replays of one life that may miss their aim or lack a base, and so decide no difference.</summary>
     private const int MaxFutileReplays = 8;
