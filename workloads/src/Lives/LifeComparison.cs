@@ -38,8 +38,8 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     public int LastTier { get; init; } = LifeExplorer.Tiers - 1;
 
     /// <summary>
-    /// Whether tier 0, the known bugs' lives and the guard cases may overrun the time budget, until a violation is
-    /// found. They go on after other failures, so that one comparison lists the changes to approve.
+    /// Whether tier 0, the known bugs' lives and the guard cases may overrun the time budget. They go on after a
+    /// failure, so that one comparison lists every bug to fix and every change to approve.
     /// </summary>
     public bool MayOverrun { get; init; }
 
@@ -146,7 +146,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
             Coverage.Tier++;
             await required.Value;
             if (LastTier > 0 && !_hasRunRequired)
-                await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && _replays.Broken == 0);
+                await RunListedAsync(_opened.ListLives(), isDue: MayOverrun && !_replays.IsFull);
             _hasRunRequired = true;
         }
     }
@@ -321,7 +321,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     private bool IsOver()
     {
-        var mayOverrun = MayOverrun && !_hasRunRequired && _replays.Broken == 0
+        var mayOverrun = MayOverrun && !_hasRunRequired
             && !(_casesBegan is { } began && time.GetElapsedTime(began) >= GuardTime);
         return _replays.IsFull || (!mayOverrun && time.GetElapsedTime(_began) >= Budget);
     }

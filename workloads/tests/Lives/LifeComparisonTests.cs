@@ -143,9 +143,9 @@ internal sealed class LifeComparisonTests
         Assert.That(report.NotCompared, Has.One.Contains("guard cases"));
     }
 
-    [TestCase(LifeOutcome.Report, "GetCapability: epoch 7", ExpectedResult = true)]
-    [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore, ExpectedResult = false)]
-    public async Task<bool> Guard_cases_go_on_after_a_change_that_can_be_approved(string field, string fact)
+    [TestCase(LifeOutcome.Report, "GetCapability: epoch 7")]
+    [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore)]
+    public async Task Guard_cases_go_on_after_a_failure(string field, string fact)
     {
         var changed = When(life => life.Has(KeyVerb.EnableStorage) && life.Has("join"), field, fact);
         await using var lane = new LifeLane(new FakeRunner(Correct), new FakeRunner(changed));
@@ -159,7 +159,8 @@ internal sealed class LifeComparisonTests
         var report = await comparison.RunAsync(new("base", "candidate", 1), CancellationToken.None);
 
         Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
-        return report.Doubts.IsEmpty && report.Notes.Any(note => note.Contains("3 of 3", StringComparison.Ordinal));
+        Assert.That(report.Doubts, Is.Empty);
+        Assert.That(report.Notes, Has.Some.Contains("3 of 3"));
     }
 
     [Test]

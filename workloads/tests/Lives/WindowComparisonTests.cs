@@ -32,7 +32,7 @@ internal sealed class WindowComparisonTests
     }
 
     [Test]
-    public async Task A_violation_ends_the_search_before_the_other_windows()
+    public async Task A_violation_does_not_end_the_other_windows()
     {
         var (order, all) = (new List<Life>(), GuardTable.Cases.Where(one => one.Life.HasVoters).ToList());
 
@@ -43,7 +43,7 @@ internal sealed class WindowComparisonTests
         });
 
         Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(all.Count(one => order.Contains(one.Life)), Is.LessThan(all.Count / 2));
+        Assert.That(all.Where(one => !order.Contains(one.Life)), Is.Empty);
     }
 
     [TestCase(LifeOutcome.Answer, "SET at n2 waits", Verdict.Valid)]
