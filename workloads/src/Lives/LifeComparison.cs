@@ -10,8 +10,8 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 
 /// <summary>Runs lives through the queue, and compares their outcomes with the base's, if there is one.</summary>
 /// <remarks>
-/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The examples of approvals and the shortest
-/// lives of fixed bugs come first, whatever the budget; then tier 0, the shortest lives of open bugs, and the guard
+/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The examples of approvals come first, then
+/// the first lives and the shortest lives of fixed bugs; then tier 0, the shortest lives of open bugs, and the guard
 /// cases. <see cref="LifeExplorer"/> hands out the tiers, and <see cref="LifeFindings"/> decides what counts. A finding
 /// is confirmed beside the search. Only a broken invariant ends a life or the search, so that one comparison finds all
 /// that needs a review.
@@ -65,7 +65,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     public Action<string> Progress { get; init; } = _ => { };
 
     /// <inheritdoc cref="LifeReplays.Sighted"/>
-    public Action<string>? Sighted { get; init; }
+    public Action<LifeChange>? Sighted { get; init; }
 
     /// <inheritdoc cref="LifeReplays.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
@@ -135,7 +135,9 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
             .Select(line => (Line: line, Life: Life.TryParse(line.Example)!)).Where(one => one.Life is not null);
         await ForEachAsync(
             examples, one => one.Life, (one, lane) => RunExampleAsync(one.Line, one.Life, findings, lane), isDue: true);
-        await RunListedAsync(LifeBugs.ListShortest(bugs.Closed), isDue: true);
+        await Task.WhenAll(
+            RunListedAsync(MayOverrun ? FirstLives.All : []),
+            RunListedAsync(LifeBugs.ListShortest(bugs.Closed), isDue: true));
 
         // The harm of a fix most likely lies in the state that it opens.
         await RunListedAsync(_opened.ListLives());

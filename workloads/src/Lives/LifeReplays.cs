@@ -41,8 +41,8 @@ internal sealed class LifeReplays(
     /// <summary>The entries and items that need no further replay.</summary>
     private readonly ConcurrentDictionary<(string Entry, string? Item), bool> _repeated = [];
 
-    /// <summary>Is called at once with a line about each grave harm that is new, before any replay.</summary>
-    public Action<string>? Sighted { get; init; }
+    /// <summary>Is called at once with each grave harm that is new, before any replay.</summary>
+    public Action<LifeChange>? Sighted { get; init; }
 
     /// <summary>Is called after each step.</summary>
     public Action<Life>? Taken { get; init; }
@@ -178,7 +178,7 @@ internal sealed class LifeReplays(
             ? findings.Decide(trial.Life).Where(one => one is { IsGrave: true, Passes: false })
             : [];
         foreach (var change in grave.Select(one => one.Change).Where(one => _sighted.TryAdd(one.Entry, value: true)))
-            Sighted?.Invoke($"{ChangeText.Describe(change).Cause}, after {change.Life}");
+            Sighted?.Invoke(change);
     }
 
     private bool NeedsReplay(LifeFinding finding)

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Harness.Tests.Fakes;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using Microsoft.Extensions.Time.Testing;
 using static Elastickv.Jepsen.Workloads.Tests.Lives.FakeBuilds;
 
@@ -14,6 +15,19 @@ internal sealed class LifeSchedulingTests
 {
     private static readonly TwinReport Empty = new("base", "candidate", 1);
     private static readonly List<GuardCase> Guards = [.. GuardTable.Cases.Take(12)];
+
+    [Test]
+    public async Task The_lives_end_after_twenty_failures()
+    {
+        var report = await CompareAsync(Correct, Leak, isRecorded: false);
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(report.NotCompared, Has.Some.EndWith("after 20 failures"));
+
+        static LifeOutcome Leak(Life life, int earlier, LifeOutcome outcome) => life.Depth == 6
+            ? outcome.Add(LifeOutcome.Violations, $"{LifeViolations.KeyOnDisk}: {life}")
+            : outcome;
+    }
 
     [Test]
     public async Task Progress_counts_the_basic_steps_and_then_the_guard_cases()
@@ -94,9 +108,9 @@ internal sealed class LifeSchedulingTests
         var comparison = new LifeComparison(Lend(lane), new([], []), TimeProvider.System)
         {
             Budget = TimeSpan.FromHours(1),
-            Sighted = line =>
+            Sighted = change =>
             {
-                seen.Add($"{shown}: {line}");
+                seen.Add($"{shown}: {ChangeText.Describe(change).Cause}");
                 stop.Cancel();
             },
         };

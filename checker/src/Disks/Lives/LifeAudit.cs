@@ -76,7 +76,7 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
     }
 
     /// <summary>Returns the <see cref="LifeViolations"/> of a disk that was just added.</summary>
-    /// <param name="output">What the node printed before it exited, if it did.</param>
+    /// <param name="output">What the node has printed.</param>
     /// <param name="locate">Receives the file and the offset of each exposed value or key.</param>
     public HashSet<string> Check(DecodedDisk disk, string output, Action<string, string>? locate = null)
     {
@@ -199,6 +199,7 @@ internal sealed record LifeAudit(ImmutableArray<ReadOnlyMemory<byte>> Keks)
         key,
         Encoding.ASCII.GetBytes(Convert.ToBase64String(key)),
         Encoding.ASCII.GetBytes(Convert.ToHexStringLower(key)),
+        Encoding.ASCII.GetBytes(Convert.ToHexString(key)),
     ];
 
     private byte[]? FindServed(ReadOnlyMemory<byte> wrapped) =>

@@ -56,13 +56,13 @@ internal sealed class LifeAuditTests
     }
 
     [Test]
-    public void A_key_in_the_output_is_found([Values] bool isKek)
+    public void A_key_in_the_output_is_found([Values] bool isKek, [Values] bool isUpperCase)
     {
         var (audit, disk) = Empty.Add([Captured.Image("phase1")]);
         var key = isKek ? RealNode.Kek : KeyWrap.Unwrap(RealNode.Kek, disk.Sidecar!.Keys[1].Wrapped.Span)!;
+        var text = isUpperCase ? Convert.ToHexString(key) : Convert.ToHexStringLower(key);
 
-        Assert.That(
-            audit.Check(disk, $"bad key {Convert.ToHexStringLower(key)}"), Is.EqualTo([LifeViolations.KeyOnDisk]));
+        Assert.That(audit.Check(disk, $"bad key {text}"), Is.EqualTo([LifeViolations.KeyOnDisk]));
     }
 
     [TestCase(false, new[] { LifeViolations.Undecryptable })]

@@ -46,7 +46,7 @@ internal static class CampaignCommand
         command.SetAction(async (parsed, stop) =>
         {
             var (output, clock) = (parsed.InvocationConfiguration.Output, Stopwatch.StartNew());
-            var order = await options.ReadAsync(parsed, stop, validate: planned => stages.Read(parsed, planned));
+            var order = await options.ReadAsync(parsed, planned => stages.Read(parsed, planned), stop);
             order.Subjects[0].Requests.WarnOfUnsent([.. order.AllRuns.Select(run => run.Plan)], output);
             if (order.IsDryRun)
             {

@@ -125,11 +125,13 @@ internal sealed class TwinsCommand
             Setup = request.Setup,
             Known = request.Catalogue,
         };
+        var store = Directory.Exists(StoreLocation.Default) ? StoreLocation.Default : folder;
+        using var queue = MachineQueue.Open(budget, store, output, stop);
         var known = await BugTrials.PrepareAsync(
-            subject.CreateTrialRequest(Directory.Exists(StoreLocation.Default) ? StoreLocation.Default : folder),
+            subject.CreateTrialRequest(store),
             issue => issue.Avoid is { Commands.IsEmpty: false } or { NodeArgs.IsEmpty: false }
                 or { NodeEnv.IsEmpty: false },
-            budget,
+            queue,
             output,
             stop);
         return request with { Catalogue = known, Setup = (subject with { Known = known }).SetupFor(scenario: null) };

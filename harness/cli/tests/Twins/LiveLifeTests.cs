@@ -172,6 +172,8 @@ internal sealed class LiveLifeTests
 
     [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store+log @3, write", null, null)]
     [TestCase("pair, bootstrap, enable-storage", "storage-envelope-skipped", LifeViolations.ClearStore)]
+    [TestCase("lone, bootstrap, write", "keys-in-log", LifeViolations.KeyOnDisk)]
+    [TestCase("lone, bootstrap, enable-storage, write", "values-in-log", LifeViolations.ClearStore)]
     public async Task Only_a_bug_is_a_violation(string life, string? defect, string? violation)
     {
         using var disks = TemporaryFolder.Create("lives");

@@ -97,7 +97,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(
-        ParseResult parsed, CancellationToken stop, Action<CampaignOrder>? validate = null)
+        ParseResult parsed, Func<CampaignOrder, List<ICampaignStage>> readStages, CancellationToken stop)
     {
         var (kind, shard) = (ReadKind(parsed), ReadShard(parsed.GetRequiredValue(_shard)));
         var (runShard, archive) = (ReadRunShard(parsed, shard), _archive.Read(parsed));
@@ -113,14 +113,15 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var (against, lastGood) = _against.ReadBoth(parsed, [.. named.Select(one => one.Driver.Driver)]);
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
-        validate?.Invoke(order);
+        readStages(order);
         if (order.IsDryRun)
             return order;
 
         // Planning came first so that bad input is refused before anything starts.
         known = await ChooseListAsync(parsed, order, stop);
+        order = order with { KnownIssues = known };
         subjects = await CampaignPreflight.PrepareAsync(
-            order with { KnownIssues = known }, source.NeedsProbe, parsed.InvocationConfiguration.Output, stop);
+            order, readStages(order), source.NeedsProbe, parsed.InvocationConfiguration.Output, stop);
         return PlanFor(jobs);
 
         CampaignOrder PlanFor(int plannedJobs)

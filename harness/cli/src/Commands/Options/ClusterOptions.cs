@@ -107,11 +107,15 @@ internal sealed class ClusterOptions
     {
         var build = Read(parsed, driver, NodeSupport.EmptyPlan(setup), NodeSupport.FolderName);
         var listed = build.KnownIssues.FindAvoidances(build.Subject, scenario);
-        var known = !startsNodes ? build.KnownIssues : await BugTrials.PrepareAsync(
+        if (!startsNodes)
+            return (build.KnownIssues, listed);
+        var output = parsed.InvocationConfiguration.Output;
+        using var queue = MachineQueue.Open(Timeout.InfiniteTimeSpan, build.Store, output, stop);
+        var known = await BugTrials.PrepareAsync(
             build,
             issue => BugTrials.Avoids(issue) && listed.Any(one => one.Issue == issue.Id && concerns(one)),
-            Timeout.InfiniteTimeSpan,
-            parsed.InvocationConfiguration.Output,
+            queue,
+            output,
             stop);
         return (known, known.FindAvoidances(build.Subject, scenario));
     }

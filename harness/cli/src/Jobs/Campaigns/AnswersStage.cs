@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -50,6 +51,12 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 
     public bool IsShortenedBy(string baseFolder) =>
         File.Exists(TwinSetup.GetResponseCachePath(request with { BaseFolder = baseFolder }));
+
+    public Task PreviewAsync(WorkQueue queue, TextWriter output, CancellationToken stop) =>
+        request is { Base: { } baseline, LeavesRoom: true, Settings.Unencrypted: false }
+        && request.LivesDuration > TimeSpan.Zero
+            ? LifeSession.PreviewAsync(request, baseline, queue, output, stop)
+            : Task.CompletedTask;
 
     public async Task RunAsync(StageContext context)
     {

@@ -5,11 +5,13 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Doctor;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -19,20 +21,45 @@ internal static class CampaignPreflight
 {
     /// <summary>Returns the subjects with their confirmed bugs, and their capabilities if those are needed.</summary>
     public static async Task<ImmutableArray<CampaignSubject>> PrepareAsync(
-        CampaignOrder order, bool needsProbe, TextWriter output, CancellationToken stop)
+        CampaignOrder order, List<ICampaignStage> stages, bool needsProbe, TextWriter output, CancellationToken stop)
     {
         // A bug that is not tried in this time is still tried when a finding resembles it.
         var limit = order.Budget == Timeout.InfiniteTimeSpan ? order.Budget : order.Budget / 4;
         var prepared = new List<CampaignSubject>();
+        output = TextWriter.Synchronized(output);
         foreach (var listed in order.Subjects.Select(subject => subject with { Known = order.KnownIssues }))
         {
-            var build = listed.CreateTrialRequest(order.Store);
-            var known = await BugTrials.PrepareAsync(build, IsNeeded, limit, output, stop);
-            var subject = listed with { Known = known };
-            prepared.Add(needsProbe ? await ProbeAsync(subject, order.Store, output, stop) : subject);
+            var subject = await ConfirmAsync(listed);
+            var isLeft = needsProbe && !MayRunBesideTrials(listed);
+            prepared.Add(isLeft ? await ProbeAsync(subject, order.Store, output, stop) : subject);
         }
 
         return [.. prepared];
+
+        async Task<CampaignSubject> ConfirmAsync(CampaignSubject listed)
+        {
+            using var queue = MachineQueue.Open(limit, order.Store, output, stop);
+            using var end = CancellationTokenSource.CreateLinkedTokenSource(queue.End);
+            var item = new WorkItem(WorkKind.Admin, MachineCheck.UsualNodes, Cores: 0);
+            var probing = needsProbe && MayRunBesideTrials(listed)
+                ? queue.RunAsync(item, () => ProbeAsync(listed, order.Store, output, stop), stop)
+                : Task.FromResult(listed);
+            var previews = order.Kind.IsAboutChange && MayRunBesideTrials(listed) && listed.Known.Issues.Any(IsNeeded)
+                ? stages.ConvertAll(stage => stage.PreviewAsync(queue, output, end.Token))
+                : [];
+            try
+            {
+                var build = listed.CreateTrialRequest(order.Store);
+                var trials = BugTrials.PrepareAsync(build, IsNeeded, queue, output, stop);
+                await Task.WhenAll(probing, trials);
+                return await probing with { Known = await trials };
+            }
+            finally
+            {
+                await end.CancelAsync();
+                await Task.WhenAll(previews);
+            }
+        }
 
         // A promise must not count as kept only because no run has met the bug that breaks it.
         bool IsNeeded(KnownIssue issue) => BugTrials.Avoids(issue)
@@ -57,6 +84,11 @@ internal static class CampaignPreflight
         from fault in FaultCatalogue.All
         where fault.Has(FaultTraits.Nightly) && !runs.Any(run => run.Plan.Injects(one => one.Name == fault.Name))
         select new Untested(UntestedReason.LeftOut, fault.Name, "only the nightly campaign injects it");
+
+    /// <summary>Not if the trials decide how nodes are started, or need most of a Docker Engine's networks.</summary>
+    private static bool MayRunBesideTrials(CampaignSubject subject) => subject.Driver.Driver == Driver.Process
+        && subject.Known.FindAvoidances(subject.Node, scenario: null)
+            .All(one => one is { NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true });
 
     /// <summary>Returns the subject with its probed capabilities, or unchanged if it fails to start.</summary>
     private static async Task<CampaignSubject> ProbeAsync(

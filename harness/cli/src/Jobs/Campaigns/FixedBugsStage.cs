@@ -33,6 +33,9 @@ internal sealed class FixedBugsStage : ICampaignStage
     private readonly ReproFiles _files;
     private readonly List<KnownIssue> _bugs;
 
+    /// <summary>The time that the files have taken, summed over their clusters.</summary>
+    private long _spentTicks;
+
     private FixedBugsStage(CampaignOrder order, List<KnownIssue> bugs)
     {
         (_subject, _files, _bugs) = (order.Subjects[0], new ReproFiles(order.KnownIssues), bugs);
@@ -62,12 +65,12 @@ internal sealed class FixedBugsStage : ICampaignStage
             from issue in _bugs
             let file = _files.FindRequests(issue)
             where file is not null && !results.ContainsKey(issue.Id)
-            orderby issue.IsFixed && !issue.IsOfEncryption, file.Rounds
+            orderby IsOptional(issue), file.Rounds
             select (Issue: issue, File: file)).ToList();
         context.Details.WriteLine($"sending the request files of fixed bugs ({sent.Count})");
         var isNight = context.Order.Campaign.FillsBudget && context.Queue.HasDeadline;
         var share = isNight ? context.Queue.TimeLeft / 2 : (TimeSpan?)null;
-        var (budget, clock) = (context.Order.Kind.FixedBugsBudget ?? share, Stopwatch.StartNew());
+        var budget = (context.Order.Kind.FixedBugsBudget ?? share) * Clusters;
         context.Progress.Add(Duration).Measure = () => WorkShare.Of(results.Count, _bugs.Count, "fixed bugs");
         await Task.WhenAll(Enumerable.Range(0, sent.Count).Select(TestAsync));
         foreach (var bug in _bugs.Where(issue => !results.ContainsKey(issue.Id)))
@@ -90,10 +93,12 @@ internal sealed class FixedBugsStage : ICampaignStage
             context.HasFailed |= bug.Verdict == Verdict.Invalid;
 
             TimeSpan FindShare() => budget is { } all && (isNight || !issue.IsOfEncryption)
-                ? (all - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters)
+                ? (all - new TimeSpan(Interlocked.Read(ref _spentTicks))) / Math.Max(Clusters, sent.Count - at)
                 : TimeSpan.MaxValue;
         }
     }
+
+    private static bool IsOptional(KnownIssue issue) => issue is { IsFixed: true, IsOfEncryption: false };
 
     /// <summary>Runs a bug's request file on a fresh cluster, so no retry is needed.</summary>
     private async Task<ReproResult> SendAsync(
@@ -105,7 +110,8 @@ internal sealed class FixedBugsStage : ICampaignStage
             using var admission = await context.Queue.EnterAsync(
                 new(WorkKind.Life, MachineCheck.UsualNodes, Cores: 0.2)
                 {
-                    Rank = -1,
+                    // A pull request tests encryption first, and the other fixed bugs when the lives leave room.
+                    Rank = context.Order.Kind.IsAboutChange && IsOptional(issue) ? int.MaxValue : -1,
                     Pool = node.Driver == RunSubject.DockerDriver ? (this, Clusters) : null,
                 },
                 stop);
@@ -120,7 +126,10 @@ internal sealed class FixedBugsStage : ICampaignStage
                 TimeLimit = findLimit(),
                 Open = context.Order.KnownIssues.Issues,
             };
+            var began = Stopwatch.GetTimestamp();
             var result = await ShortageWatch.GuardAsync(trial.RunAsync, stop);
+            if (trial.TimeLimit < TimeSpan.MaxValue)
+                Interlocked.Add(ref _spentTicks, Stopwatch.GetElapsedTime(began).Ticks);
             if (!result.IsUntested(issue))
                 test.Finish();
             return result;

@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Harness.Scheduling;
+
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>One step of a campaign. It adds what it finds to the campaign's journal, as soon as it does.</summary>
@@ -22,6 +24,9 @@ internal interface ICampaignStage
 
     /// <summary>Whether this folder of the base's results spares the stage some work.</summary>
     bool IsShortenedBy(string baseFolder) => false;
+
+    /// <summary>Shows what it can while the listed bugs are confirmed. It ends quietly if it is cancelled.</summary>
+    Task PreviewAsync(WorkQueue queue, TextWriter output, CancellationToken stop) => Task.CompletedTask;
 
     /// <summary>Runs the stage. Also called after cancellation, to record the missing result.</summary>
     Task RunAsync(StageContext context);

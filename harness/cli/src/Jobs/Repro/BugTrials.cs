@@ -86,9 +86,9 @@ internal sealed class BugTrials : IBugTrials
         issue.ReproducedBy is { } name ? RequestFile.IsPath(name) : issue.HasShortestLives;
 
     /// <summary>Tries the chosen entries side by side, and returns the list for plans and runs.</summary>
-    /// <param name="budget">The time limit; <see cref="Timeout.InfiniteTimeSpan"/> for none.</param>
+    /// <param name="queue">Its deadline ends the trials.</param>
     public static async Task<KnownIssueChoice> PrepareAsync(
-        RolloutRequest build, Predicate<KnownIssue> isChosen, TimeSpan budget, TextWriter output,
+        RolloutRequest build, Predicate<KnownIssue> isChosen, WorkQueue queue, TextWriter output,
         CancellationToken stop)
     {
         var known = AddTo(build, output);
@@ -98,7 +98,7 @@ internal sealed class BugTrials : IBugTrials
         foreach (var issue in chosen.Where(issue => Avoids(issue) && !issue.CanBeReproduced
             && !KnownIssueFile.ShippedIssues.Contains(issue)))
             trials.Print($"Warning: {issue.Id} avoids nothing, since it has no reproduction: give its entry one.");
-        await trials.TryAllAsync(chosen.RemoveAll(issue => !issue.CanBeReproduced), budget, stop);
+        await trials.TryAllAsync(chosen.RemoveAll(issue => !issue.CanBeReproduced), queue, stop);
         return known with { Confirmations = await trials.ReadAsync(stop) };
     }
 
@@ -124,7 +124,8 @@ internal sealed class BugTrials : IBugTrials
             if (known[issue] is Standing.Shown or Standing.NoReproduction || _asked.ContainsKey(issue.Id))
                 return known;
             Print($"a finding resembles {issue.Id}, so its reproduction is tried");
-            using var place = queue is null ? OpenQueue(Timeout.InfiniteTimeSpan, stop) : null;
+            using var place =
+                queue is null ? MachineQueue.Open(Timeout.InfiniteTimeSpan, _build.Store, _output, stop) : null;
             var result = await DecideAsync(issue, isQuick: false, queue ?? place!, stop);
             _asked[issue.Id] = true;
             Print(result.ShowsBug ? $"{issue.Id} is confirmed" : $"{issue.Id} did not show: {result.Reason}");
@@ -198,7 +199,7 @@ internal sealed class BugTrials : IBugTrials
         return result;
     }
 
-    private async Task TryAllAsync(ImmutableArray<KnownIssue> chosen, TimeSpan budget, CancellationToken stop)
+    private async Task TryAllAsync(ImmutableArray<KnownIssue> chosen, WorkQueue queue, CancellationToken stop)
     {
         // The run itself reports a missing program.
         if (chosen.IsEmpty || (_build.Subject.Driver == RunSubject.ProcessDriver && !File.Exists(_build.Subject.Node)))
@@ -209,7 +210,6 @@ internal sealed class BugTrials : IBugTrials
             return;
         Print($"trying {TextLayout.Count(groups.Count, "listed bug")} on this build, since only its own are avoided");
         var (done, shown) = (0, new ConcurrentBag<string>());
-        using var queue = OpenQueue(budget, stop);
         await using (Heartbeat.Start(_ => $"{done} of {groups.Count} listed bugs tried", Console.Error, seconds: 10))
             await ForEachAsync(groups, TryUntilShownAsync, queue.End);
         stop.ThrowIfCancellationRequested();
@@ -228,9 +228,6 @@ internal sealed class BugTrials : IBugTrials
             Interlocked.Increment(ref done);
         }
     }
-
-    private WorkQueue OpenQueue(TimeSpan budget, CancellationToken stop) =>
-        MachineQueue.Open(budget, _build.Store, _output, stop);
 
     private void Print(string line) => _output.WriteLine(ErrorLine.Of(line));
 }

@@ -1,9 +1,12 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Runs;
 using Elastickv.Jepsen.Harness.Scheduling;
@@ -54,9 +57,7 @@ internal static class LifeSession
             MaxLanes = FindMaxLanes(request.Node),
             Stored = stored,
         };
-        var open = request.Known.Where(issue => issue.IsExpectedOf(request.Node));
-        var bugs = new LifeBugs([.. open], request.Catalogue.Fixed);
-        var approvals = request.Approved?.Lines ?? [];
+        var (bugs, approvals) = (ListBugs(request), request.Approved?.Lines ?? []);
         using var log = new LifeLog(session.Folder, empty, bugs, approvals);
         var comparison = new LifeComparison(lanes, bugs, queue.Time)
         {
@@ -97,6 +98,44 @@ internal static class LifeSession
             && (feature == Feature.Rewrap || feature == Feature.VerifyBackup)
             && !request.Settings.Tuning.Features.Declares(feature);
     }
+
+    /// <summary>Prints what the <see cref="FirstLives"/> show, before the comparison can begin.</summary>
+    public static async Task PreviewAsync(
+        TwinRequest request, RunSubject baseline, WorkQueue queue, TextWriter output, CancellationToken stop)
+    {
+        // It is never finished, so its crashes and grave harm stay open unless a test accounts for them.
+        using var trial = ActiveTrial.BeginTest("the first lives");
+        using var disks = TemporaryFolder.Create("lives");
+        await using var lanes = new LifeLanes(queue, CreateLane, builds: 2);
+        try
+        {
+            await FirstLives.PreviewAsync(
+                lanes, ListBugs(request), request.Approved?.Lines ?? [],
+                found => Sight(found.Change, found.IsGrave, output), stop);
+        }
+        catch (Exception failure) when (failure
+            is ClusterException or NodeFlagsException or DeadlineException or IOException or OperationCanceledException)
+        {
+            // The comparison meets the same problem, and reports it.
+        }
+
+        LifeLane CreateLane(int lane) => new(
+            CreateRunner(baseline, request.BaselineSettings, $"{disks.Path}/a{lane}"),
+            CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"));
+    }
+
+    /// <summary>Prints a change that has been seen once, and returns the key under which a grave one is kept.</summary>
+    public static string Sight(LifeChange change, bool isGrave, TextWriter output)
+    {
+        var cause = ChangeText.Describe(change).Cause;
+        if (isGrave)
+            ActiveTrial.Current.See(cause, $"{cause}, after {change.Life}");
+        output.WriteLine(ErrorLine.Of($"SEEN, not yet confirmed: {cause}, after {change.Life}"));
+        return cause;
+    }
+
+    private static LifeBugs ListBugs(TwinRequest request) =>
+        new([.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))], request.Catalogue.Fixed);
 
     private static async Task<FeatureSurvey> SurveyAsync(TwinRequest request, string folder, CancellationToken stop)
     {

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
 using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Lives.Review;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -76,13 +77,8 @@ internal sealed class TwinSession(TwinRequest request, string folder, WorkQueue 
 
     public void Print(string line) => (Details ?? output).WriteLine($"  {ErrorLine.Of(line)}");
 
-    /// <summary>Records and prints a harm that has been seen once.</summary>
-    public void Sight(string what)
-    {
-        ActiveTrial.Current.See(what, what);
-        ActiveTrial.Current.Judge(what);
-        output.WriteLine(ErrorLine.Of($"SEEN, not yet confirmed: {what}"));
-    }
+    /// <summary>Records and prints a harm that has been seen once, and on which this comparison will rule.</summary>
+    public void Sight(LifeChange harm) => ActiveTrial.Current.Judge(LifeSession.Sight(harm, isGrave: true, output));
 
     /// <inheritdoc cref="ExcuseTest"/>
     public async Task<bool> MayExcuseAsync(KnownIssue issue, bool isGrave, CancellationToken stop)
