@@ -72,9 +72,9 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
             trials.Add(await RunAsync(life, TrialKind.First, stop));
             ran?.Invoke(trials);
 
-            // After a violation, the later steps of a cluster would only repeat it or wait in vain.
-            if (trials[^1].Candidate is var last
-                && (last.IsUnsupported || (life.IsCluster && last[LifeOutcome.Violations].Count > 0)))
+            // After a violation, the later steps of a cluster or of an ending would only show what follows from it.
+            var (last, mayEnd) = (trials[^1].Candidate, life.IsCluster || life.Step.Name == LawfulSteps.RecoverName);
+            if (last.IsUnsupported || (mayEnd && last[LifeOutcome.Violations].Count > 0))
                 break;
         }
 

@@ -70,6 +70,15 @@ internal sealed class GuardTableTests
     public void A_bug_excuses_only_its_own_cases(string text, string violation, string? id) =>
         Assert.That(LifeBugs.Find(KnownIssueFile.ShippedIssues, Rows[text].Life, violation)?.Id, Is.EqualTo(id));
 
+    [TestCase("pair, bootstrap, stop-follower, rotate-raft, snapshot, recover, recover", ExpectedResult = "U-11")]
+    [TestCase("cluster, bootstrap, absent rotate-raft snapshot, restart-follower", ExpectedResult = "U-11")]
+    [TestCase(
+        "cluster, bootstrap, rotate-raft, absent repeat rotate-raft snapshot, restart-follower",
+        ExpectedResult = "U-147")]
+    [TestCase("pair, bootstrap, rotate-raft, stop-follower, snapshot, recover, recover", ExpectedResult = null)]
+    public string? A_checkpoint_may_disagree_only_after_a_missed_key_change(string life) => LifeBugs.Find(
+        KnownIssueFile.ShippedIssues, Life.Parse(life), "stops: snapshot checkpoint disagrees with sidecar")?.Id;
+
     [Test]
     public void Each_case_can_be_written_as_a_life() => Assert.That(
         GuardTable.Cases.Select(one => $"{Life.Parse($"{one.Life}")}"),

@@ -21,6 +21,17 @@ internal sealed class LifeLaneTests
         return (await lane.RunAsync(Life.Parse(life), TrialKind.First, default)).Base is not null;
     }
 
+    [Test]
+    public async Task An_ending_stops_at_its_first_violation()
+    {
+        var fails = When(life => life.Has("recover"), LifeOutcome.Violations, LifeViolations.Unreadable);
+        await using var lane = new LifeLane(null, new FakeRunner(fails));
+
+        var trials = await lane.RunStepsAsync(Life.Parse("pair, bootstrap, recover, recover"), after: -1, default);
+
+        Assert.That($"{trials[^1].Life}", Is.EqualTo("pair, bootstrap, recover"));
+    }
+
     [TestCase(null, "accepted", ExpectedResult = false)]
     [TestCase(null, "no answer", ExpectedResult = true)]
     [TestCase("refused", "accepted", ExpectedResult = true)]
