@@ -112,7 +112,8 @@ internal sealed class ArchiveCommandTests : IDisposable
     [TestCase("archive", "no-such-store", "holds no run")]
     [TestCase("serve", "--store", "no-such-store", "there is no store no-such-store")]
     [TestCase("serve", "--store", ".", "--port", "70000", "--port 70000 is out of range")]
-    [TestCase("judge", "no-such-run", "--archive", "mysql://ann:secret@db", "--archive: the archive address is not valid")]
+    [TestCase(
+        "judge", "no-such-run", "--archive", "mysql://ann:secret@db", "--archive: the archive address is not valid")]
     public async Task Bad_input_is_rejected_with_a_remedy_and_without_the_password(params string[] line)
     {
         var run = await CommandLineRun.OfAsync(line[..^1]);
