@@ -76,6 +76,7 @@ internal sealed class GuardTableTests
         "cluster, bootstrap, rotate-raft, absent repeat rotate-raft snapshot, restart-follower",
         ExpectedResult = "U-147")]
     [TestCase("pair, bootstrap, rotate-raft, stop-follower, snapshot, recover, recover", ExpectedResult = null)]
+    [TestCase("pair, bootstrap, stop-follower, restart, rotate-raft, snapshot, recover", ExpectedResult = null)]
     public string? A_checkpoint_may_disagree_only_after_a_missed_key_change(string life) => LifeBugs.Find(
         KnownIssueFile.ShippedIssues, Life.Parse(life), "stops: snapshot checkpoint disagrees with sidecar")?.Id;
 
