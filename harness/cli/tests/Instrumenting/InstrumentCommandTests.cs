@@ -53,6 +53,18 @@ internal sealed class InstrumentCommandTests
             return size, nil
             }
             """);
+        await File.WriteAllTextAsync(Path.Combine(Source, "swap.go"), """
+            package main
+            import "os"
+            func swap(root *os.Root, atomicdir interface{ RenameSibling(); Lstat() }, syncStoreDirectory func()) {
+            root.Remove("")
+            root.OpenFile("", os.O_WRONLY, 0)
+            atomicdir.RenameSibling()
+            syncStoreDirectory()
+            root.OpenFile("", os.O_RDONLY, 0)
+            atomicdir.Lstat()
+            }
+            """);
         _filesBefore = await ListSourceAsync();
         _build = await CommandLineRun.OfAsync(
             "instrument", "--source", Source, "--output", Binary, "--", "-tags", "netgo", ".");
@@ -72,14 +84,12 @@ internal sealed class InstrumentCommandTests
         Is.EqualTo(["name.go", "store/shadow.go"]));
 
     [Test]
-    public async Task The_return_of_a_new_or_named_error_is_marked_as_handling_one()
-    {
-        var (_, rows) = await Checkout.RunAsync("env", $"{PointProtocol.Variable}={PointProtocol.PrintTable}", Binary);
+    public async Task The_return_of_a_new_or_named_error_is_marked_as_handling_one() =>
+        Assert.That(await ListLinesAsync("guard.go:guard", point => point.HandlesError), Is.EqualTo([4, 5, 6]));
 
-        var marked = new PointTable(rows).Find("guard.go:guard").Where(point => point.HandlesError);
-
-        Assert.That(marked.Select(point => point.Site.Line), Is.EqualTo([4, 5, 6]));
-    }
+    [Test]
+    public async Task A_write_through_a_root_or_a_wrapper_is_a_disk_call_and_a_read_is_not() =>
+        Assert.That(await ListLinesAsync("swap.go:swap", point => point.IsDiskCall), Is.EqualTo([4, 5, 6, 7]));
 
     [TestCase("process")]
     [TestCase("docker")]
@@ -159,6 +169,12 @@ internal sealed class InstrumentCommandTests
 
         Assert.That((suite.ExitCode, error.Trim().Split('\n').Length), Is.EqualTo((ExitCode.BadInput, 1)));
         Assert.That(error, Does.Contain("install Go"));
+    }
+
+    private async Task<int[]> ListLinesAsync(string function, Func<Point, bool> isMarked)
+    {
+        var (_, rows) = await Checkout.RunAsync("env", $"{PointProtocol.Variable}={PointProtocol.PrintTable}", Binary);
+        return [.. new PointTable(rows).Find(function).Where(isMarked).Select(point => point.Site.Line)];
     }
 
     private static async Task<string?> SendAsync(INode node, string line)

@@ -10,12 +10,15 @@ import (
 
 // There are no types, so a call that writes to disk is recognized by its name.
 var diskCall = regexp.MustCompile(`^(` +
-	`os\.(Rename|Remove|RemoveAll|WriteFile|Create|CreateTemp|OpenFile|Link|Mkdir|MkdirAll|MkdirTemp|Truncate)|` +
-	`(.*\.)?(Sync|\w*[sS]ync(Dir|File)\w*|WriteAt|Truncate|Ingest|Checkpoint|Save|SaveSnap|SaveSnapshot)|` +
+	fileSystem + `\.(Rename\w*|Exchange|Remove|RemoveAll|WriteFile|Create|CreateTemp|OpenFile|Link|Mkdir\w*)|` +
+	`(.*\.)?(Sync|\w*[sS]ync\w*(Dir|File)\w*|WriteAt|Truncate|Ingest|Checkpoint|Save|SaveSnap|SaveSnapshot)|` +
 	`wal\.(Create|Repair)|pebble\.Open|vfs\.\w+\.(Create|Link|Remove|RemoveAll|Rename)|(.*\.)?persist\.Release|` +
 	`.*[bB](atch)?\.Commit|` +
 	fileName + `\.(Write|WriteString|Flush)|` +
 	`.*(\bdb|DB)\.(Set|Delete|DeleteRange|Apply|Flush|Compact|Close))$`)
+
+// fileSystem matches os and unix, the usual names of an os.Root, and packages that wrap one, such as atomicdir.
+const fileSystem = `(os|unix|(\w+\.)*(\w*[rR]oot|\w*dir|parent))`
 
 // fileName matches the usual names of an open file, and of a buffer in front of one.
 const fileName = `(\w+\.)*(f|file|\w+File|tmp|bw|writer)`
@@ -35,8 +38,8 @@ func writesToDisk(call *ast.CallExpr) bool {
 		return types.ExprString(call.Args[at])
 	}
 	switch {
-	case callee == "os.OpenFile":
-		return !strings.Contains(argument(1), "O_RDONLY") || strings.Contains(argument(1), "O_CREATE")
+	case strings.HasSuffix(callee, ".OpenFile") && strings.Contains(argument(1), "O_RDONLY"):
+		return strings.Contains(argument(1), "O_CREATE")
 	case strings.HasSuffix(callee, ".Save"):
 		// One with a context goes through the node's store, whose own disk calls have points.
 		return argument(0) != "ctx"
