@@ -11,15 +11,18 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>Runs lives through the queue, and compares their outcomes with the base's, if there is one.</summary>
 /// <remarks>
 /// This is bounded black-box testing in the manner of CrashMonkey and ACE. The examples of approvals come first, then
-/// the first lives and the shortest lives of fixed bugs; then tier 0, the shortest lives of open bugs, and the guard
-/// cases. <see cref="LifeExplorer"/> hands out the tiers, and <see cref="LifeFindings"/> decides what counts. A finding
-/// is confirmed beside the search. Only a broken invariant ends a life or the search, so that one comparison finds all
-/// that needs a review.
+/// the first lives, those that failed earlier and the shortest lives of fixed bugs; then tier 0, the shortest lives of
+/// open bugs, and the guard cases. <see cref="LifeExplorer"/> hands out the tiers, and <see cref="LifeFindings"/>
+/// decides what counts. A finding is confirmed beside the search. Only a broken invariant ends a life or the search, so
+/// that one comparison finds all that needs a review.
 /// </remarks>
 internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvider time)
 {
     /// <summary>The trials after which an example that shows no change has expired.</summary>
     private const int MaxExampleTrials = 4;
+
+    /// <summary>With a <see cref="Limit"/>, the result is unknown below one in this many guard cases.</summary>
+    private const int MinCaseShare = 10;
 
     private readonly HashSet<Task> _extending = [];
     private readonly OpenedStates _opened = new();
@@ -55,6 +58,12 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// </summary>
     public TimeSpan? GuardTime { get; init; }
 
+    /// <summary>The time at which an overrun ends, leaving guard cases to later nights; null for none.</summary>
+    public TimeSpan? Limit { get; init; }
+
+    /// <summary>The lives that have failed an earlier night. They are run whatever the time.</summary>
+    public IReadOnlyList<Life> Failed { get; init; } = [];
+
     /// <summary>Where the trials and the files of findings are stored; null for nowhere.</summary>
     public LifeLog? Log { get; init; }
 
@@ -71,15 +80,18 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     public Action<TwinDifference>? Proven { get; init; }
 
     public LifeCoverage Coverage => LazyInitializer.EnsureInitialized(
-        ref field, () => new(Guards, Features, ListPlanned()) { NeedsAllCases = GuardTime is null });
+        ref field, () => new(Guards, Features, ListPlanned()) { MinCases = MinCases, IsSlow = GuardTime is not null });
+
+    private int MinCases => GuardTime is not null ? 0 : Guards.Count / (Limit is null ? 1 : MinCaseShare);
 
     private CancellationToken Stop => _work.End;
 
     /// <summary>Measures how far the comparison has got. Any thread may ask.</summary>
     public WorkShare Measure()
     {
-        var (required, spent) = (Coverage.Measure(), _began == 0 ? 0 : time.GetElapsedTime(_began) / Budget);
-        return required with { Done = MayOverrun ? Math.Min(required.Done, spent) : spent };
+        var (required, elapsed) = (Coverage.Measure(), _began == 0 ? TimeSpan.Zero : time.GetElapsedTime(_began));
+        var (done, spent) = (Math.Max(required.Done, elapsed / Limit ?? 0), _began == 0 ? 0 : elapsed / Budget);
+        return required with { Done = MayOverrun ? Math.Min(done, spent) : spent };
     }
 
     /// <summary>Runs the lives. If it is stopped, it reports what it has seen until then, with a doubt.</summary>
@@ -105,7 +117,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         var isFinished = await work.TryWaitAsync();
         var why = _replays.IsFull ? $"after {_replays.Broken} failures"
             : Coverage.Tier > LastTier ? "for the nightly" : "for lack of time";
-        var summary = Coverage.Summarize(empty, why, MayOverrun);
+        var summary = Coverage.Summarize(empty, why, MayOverrun, IsLate());
         if (!isFinished)
             summary = summary with { Doubts = [$"{lanes.Queue.Interruption} during the lives", .. summary.Doubts] };
         else if (_replays.Broken == 0)
@@ -137,7 +149,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
             examples, one => one.Life, (one, lane) => RunExampleAsync(one.Line, one.Life, findings, lane), isDue: true);
         await Task.WhenAll(
             RunListedAsync(MayOverrun ? FirstLives.All : []),
-            RunListedAsync(LifeBugs.ListShortest(bugs.Closed), isDue: true));
+            RunListedAsync([.. Failed, .. LifeBugs.ListShortest(bugs.Closed)], isDue: true));
 
         // The harm of a fix most likely lies in the state that it opens.
         await RunListedAsync(_opened.ListLives());
@@ -163,11 +175,12 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         _casesBegan = time.GetTimestamp();
         await Task.WhenAll(RunCasesAsync(byKind[false]), windows, listed);
 
-        // Each case starts from a phase of the rollout. The phases run first, so that a difference which begins there
-        // is reported once, and not again for every case.
+        // Each case starts from a phase of the rollout. If all cases must run, the phases run first, so that a
+        // difference which begins there is reported once, and not again for every case.
         async Task RunCasesAsync(IEnumerable<GuardCase> cases)
         {
-            await RunListedAsync(GuardTime is null ? cases.Select(one => one.Phase).DistinctBy(one => $"{one}") : []);
+            if (MinCases == Guards.Count)
+                await RunListedAsync(cases.Select(one => one.Phase).DistinctBy(one => $"{one}"));
             await ForEachAsync(cases, one => one.Phase, (one, lane) => RunCaseAsync(one.Life, one, lane));
         }
     }
@@ -177,19 +190,22 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
 
     /// <summary>
     /// Runs a whole life, or a guard case from its phase on. Whether a window's reply comes before the release depends
-    /// on a free processor, so a window that differs or misses its aim, but shows no harm, gets a second try.
+    /// on a free processor, so a window that differs or misses its aim, but shows no harm, gets a second try. A case
+    /// that the <see cref="Limit"/> cuts short is checked, but not counted.
     /// </summary>
     private async Task RunCaseAsync(Life life, GuardCase? guard, LifeLane lane)
     {
-        var after = guard?.Phase.Depth ?? -1;
-        var trials = await _replays.RunStepsAsync(life, after, lane, MayBeDisturbed, Stop)
-            ?? await _replays.RunStepsAsync(life, after, lane, _ => false, Stop);
+        var (after, isLate) = guard is null ? (-1, null) : (guard.Phase.Depth, (Func<bool>?)IsLate);
+        var trials = await _replays.RunStepsAsync(life, after, lane, Stop, MayBeDisturbed, isLate)
+            ?? await _replays.RunStepsAsync(life, after, lane, Stop, isLate: isLate);
         List<LifeTrial> first = [.. trials!];
-        await EndAsync(trials, lane);
+        var isCut = isLate?.Invoke() == true;
+        if (!isCut)
+            await EndAsync(trials, lane);
         _ = _work.Start(async () =>
         {
             await CheckAsync(trials);
-            if (guard is not null)
+            if (guard is not null && !isCut)
                 Coverage.AddCase(guard, first);
         });
         if (guard is not null && !IsOver() && LawfulLives.FindRest(life, first[^1].Life) is { } rest)
@@ -204,7 +220,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// <summary>Tests what a violation has cut off from a lawful life, so that one bug does not hide another.</summary>
     private async Task RunRestAsync(Life rest, LifeLane lane)
     {
-        var trials = (await _replays.RunStepsAsync(rest, after: 0, lane, _ => false, Stop))!;
+        var trials = (await _replays.RunStepsAsync(rest, after: 0, lane, Stop, isLate: IsLate))!;
         var reached = trials[^1].Life;
         await EndAsync(trials, lane);
         _ = _work.Start(() => CheckAsync(trials));
@@ -215,7 +231,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     /// <summary>Runs the example of an approval. It is checked once the other lines are known to count.</summary>
     private async Task RunExampleAsync(ApprovalLine line, Life example, LifeFindings findings, LifeLane lane)
     {
-        await _replays.RunStepsAsync(example, after: -1, lane, _ => false, Stop);
+        await _replays.RunStepsAsync(example, after: -1, lane, Stop);
         for (var count = 1; count < MaxExampleTrials && findings.IsShown(line) == false; count++)
             await _replays.RunAsync(example, TrialKind.Replay, lane, Stop);
     }
@@ -308,7 +324,7 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
     private async Task EndAsync(List<LifeTrial> trials, LifeLane lane)
     {
         if (Endings?.Find(trials) is { } whole)
-            trials.AddRange((await _replays.RunStepsAsync(whole, trials[^1].Life.Depth, lane, _ => false, Stop))!);
+            trials.AddRange((await _replays.RunStepsAsync(whole, trials[^1].Life.Depth, lane, Stop))!);
     }
 
     private async Task<List<LifeTrial>> RunWithFollowUpsAsync(Life life, LifeLane lane)
@@ -321,11 +337,13 @@ internal sealed class LifeComparison(LifeLanes lanes, LifeBugs bugs, TimeProvide
         return trials;
     }
 
+    private bool IsLate() => time.GetElapsedTime(_began) >= Limit;
+
     private bool IsOver()
     {
         var mayOverrun = MayOverrun && !_hasRunRequired
             && !(_casesBegan is { } began && time.GetElapsedTime(began) >= GuardTime);
-        return _replays.IsFull || (!mayOverrun && time.GetElapsedTime(_began) >= Budget);
+        return _replays.IsFull || IsLate() || (!mayOverrun && time.GetElapsedTime(_began) >= Budget);
     }
 
     private async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials)

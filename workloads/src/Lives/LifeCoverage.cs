@@ -31,8 +31,11 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
     /// <summary>The first tier of the search that is not finished.</summary>
     public int Tier { get; set; }
 
-    /// <summary>Whether all guard cases are required.</summary>
-    public bool NeedsAllCases { get; init; }
+    /// <summary>The guard cases below which the result is unknown.</summary>
+    public int MinCases { get; init; }
+
+    /// <summary>Whether the nodes run in containers, which are too slow for most guard cases.</summary>
+    public bool IsSlow { get; init; }
 
     /// <summary>Counts a step as progress at once, since a long life is checked only at its end.</summary>
     public void AddWork(Life step) => Interlocked.Add(ref _work, Weigh(step));
@@ -90,17 +93,19 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
 
     /// <param name="why">Says why the search has ended before its last tier.</param>
     /// <param name="isFull">Whether the comparison was meant to run all that is required, however long it took.</param>
-    public TwinReport Summarize(TwinReport empty, string why, bool isFull)
+    /// <param name="isLate">Whether a night's limit has ended it.</param>
+    public TwinReport Summarize(TwinReport empty, string why, bool isFull, bool isLate)
     {
+        var whyLeft = IsSlow
+            ? "which are too slow in containers, among them all windows and the lawful operations on a cluster: "
+                + "compare binaries to run all"
+            : "for lack of time: each night draws others, and a larger --budget runs more";
         string?[] left =
         [
             Tier < Tiers.Length ? $"the search of {Tiers[Tier]} is left unfinished, {why}" : null,
             _unsupported.Count > 0 ? $"the build lacks {string.Join(", ", _unsupported)}" : null,
             _off.Count > 0 ? $"{string.Join(", ", _off)}, whose format is not known" : null,
-            _cases < guards.Count && !NeedsAllCases
-                ? $"{guards.Count - _cases} guard cases, which are too slow in containers, among them all windows and "
-                    + "the lawful operations on a cluster: compare binaries to run all"
-                : null,
+            _cases < guards.Count && MinCases < guards.Count ? $"{guards.Count - _cases} guard cases, {whyLeft}" : null,
             _skippedCases > 0
                 ? $"{_skippedCases} guard cases need what the build or the driver lacks: {string.Join(", ", _lacking)}"
                 : null,
@@ -115,12 +120,12 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
             + (Tier == 0 ? "" : $". Covered: {string.Join("; ", Tiers.Take(Tier))}");
         var gap = Tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"])
             ? $"the shortest lives were not all run, only {Steps} steps"
-            : _cases < guards.Count && NeedsAllCases
-                ? $"only {_cases} of the {guards.Count} guard cases were run"
+            : _cases < MinCases ? $"only {_cases} of the {guards.Count} guard cases were run"
             : null;
+        var advice = isLate ? "; give a larger --budget" : isFull ? "" : "; give the comparison two minutes or more";
         string?[] doubts =
         [
-            gap is null || isFull ? gap : $"{gap}; give the comparison two minutes or more",
+            gap is null ? null : gap + advice,
             _starved > 0 ? $"the machine was too busy to test {_starved} of the steps: try a quieter one" : null,
         ];
         return empty with

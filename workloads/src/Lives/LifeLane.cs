@@ -59,9 +59,9 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
     }
 
     /// <summary>Runs the steps of a life that follow step <c>after</c>.</summary>
-    /// <param name="ran">Receives the trials so far, after each step.</param>
+    /// <param name="goesOn">Receives the trials so far after each step, and tells whether to take another.</param>
     public async Task<List<LifeTrial>> RunStepsAsync(
-        Life whole, int after, CancellationToken stop, Action<List<LifeTrial>>? ran = null)
+        Life whole, int after, CancellationToken stop, Predicate<List<LifeTrial>>? goesOn = null)
     {
         var trials = new List<LifeTrial>();
         foreach (var life in whole.ListPrefixes(after).Where(life => !life.IsStopped))
@@ -70,7 +70,8 @@ internal sealed class LifeLane(ILifeRunner? baseline, ILifeRunner candidate, ISt
             if (trials is [.., { Candidate.HasExit: true, Base: null or { HasExit: true } }] && !life.Step.IsStart)
                 continue;
             trials.Add(await RunAsync(life, TrialKind.First, stop));
-            ran?.Invoke(trials);
+            if (goesOn?.Invoke(trials) == false)
+                break;
 
             // After a violation, the later steps of a cluster or of an ending would only show what follows from it.
             var (last, mayEnd) = (trials[^1].Candidate, life.IsCluster || life.Step.Name == LawfulSteps.RecoverName);

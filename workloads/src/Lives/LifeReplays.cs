@@ -66,9 +66,11 @@ internal sealed class LifeReplays(
 
     /// <summary>Runs the steps of a life that follow step <c>after</c>, and repairs what is then refused.</summary>
     /// <param name="isDisturbed">Tells whether to forget trials that show no harm and were not starved.</param>
+    /// <param name="isLate">Tells whether to leave out the remaining steps.</param>
     /// <returns>The trials, or null if they are forgotten.</returns>
     public async Task<List<LifeTrial>?> RunStepsAsync(
-        Life whole, int after, LifeLane lane, Predicate<List<LifeTrial>> isDisturbed, CancellationToken stop)
+        Life whole, int after, LifeLane lane, CancellationToken stop,
+        Predicate<List<LifeTrial>>? isDisturbed = null, Func<bool>? isLate = null)
     {
         var kept = 0;
         var trials = await lane.RunStepsAsync(whole, after, stop, all =>
@@ -76,8 +78,9 @@ internal sealed class LifeReplays(
             Taken?.Invoke(all[^1].Life);
             if (all[^1].ShowsHarm || all[^1].IsStarved)
                 KeepRest(all);
+            return isLate?.Invoke() != true;
         });
-        if (kept == 0 && isDisturbed(trials))
+        if (kept == 0 && isDisturbed?.Invoke(trials) == true)
             return null;
         KeepRest(trials);
         return await RepairAsync(trials[^1], lane, stop) is { } repaired ? [.. trials, repaired] : trials;
@@ -205,7 +208,7 @@ internal sealed class LifeReplays(
         foreach (var shortest in LifeBugs.ListShortest([issue]))
         {
             await using var loan = await lanes.BorrowForReplayAsync(shortest, rank: 0, stop);
-            await RunStepsAsync(shortest, after: -1, loan.Lane, _ => false, stop);
+            await RunStepsAsync(shortest, after: -1, loan.Lane, stop);
             while (findings.MayProveFix(issue, shortest))
                 await RunAsync(shortest, TrialKind.Replay, loan.Lane, stop);
         }

@@ -143,6 +143,28 @@ internal sealed class LifeComparisonTests
         Assert.That(report.NotCompared, Has.One.Contains("guard cases"));
     }
 
+    [Test]
+    public async Task A_life_that_has_failed_is_repeated_by_a_night_without_time([Values] bool recurs)
+    {
+        var clear = When(
+            life => life.Has(KeyVerb.EnableStorage) && life.Has("join"),
+            LifeOutcome.Violations,
+            LifeViolations.ClearStore);
+        var first = await CompareAsync(
+            null, (life, earlier, outcome) => recurs || earlier == 0 ? clear(life, earlier, outcome) : outcome);
+        await using var lane = new LifeLane(null, new FakeRunner(clear));
+        var next = new LifeComparison(Lend(lane), new([], []), TimeProvider.System)
+        {
+            Budget = TimeSpan.Zero,
+            Limit = TimeSpan.Zero,
+            Failed = [.. first.FailedLives.Select(Life.Parse)],
+        };
+
+        var report = await next.RunAsync(new("base", "candidate", 2), CancellationToken.None);
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+    }
+
     [TestCase(LifeOutcome.Report, "GetCapability: epoch 7")]
     [TestCase(LifeOutcome.Violations, LifeViolations.ClearStore)]
     public async Task Guard_cases_go_on_after_a_failure(string field, string fact)

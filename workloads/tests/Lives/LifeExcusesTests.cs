@@ -34,6 +34,7 @@ internal sealed class LifeExcusesTests
         }
 
         Assert.That(report.Verdict, Is.EqualTo(expected), report.Describe());
+        Assert.That(report.ListDetails().Any(line => line.Contains("like X")), Is.EqualTo(!isConfirmed));
         Assert.That(LifeLog.Judge(Path.Combine(folder.Path, LifeLog.FileName)).Verdict, Is.EqualTo(expected));
     }
 }

@@ -14,6 +14,8 @@ namespace Elastickv.Jepsen.Cli.Tests.Repro;
 [TestFixture]
 internal sealed class ReproCommandTests
 {
+    private const string StandIn = "--node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream";
+
     [TestCase("repro U-700", "nearest are U-70,")]
     [TestCase("explain u-7", "nearest are U-07,")]
     [TestCase("repro --against old", "name one id")]
@@ -30,7 +32,9 @@ internal sealed class ReproCommandTests
     [TestCase("U-70", 0, "50 rounds")]
     [TestCase("U-72", 0, "10 rounds")]
     [TestCase("U-86", 2, "the node has no points")]
-    [TestCase("U-22 --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream", 1, "putObject")]
+    [TestCase($"U-22 {StandIn}", 1, "putObject")]
+    [TestCase($"U-147 {StandIn}", 1, "checkpoint disagrees", Category = "Nightly")]
+    [TestCase($"U-148 {StandIn}", 1, "unknown key_id", Category = "Nightly")]
     [Category("Slow")]
     public async Task Requests_decide_the_exit_code(string line, int code, string text)
     {

@@ -92,6 +92,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>The key of each approval whose requests were sent again, and still show its change.</summary>
     public ImmutableArray<string> ShownExamples { get; init; } = [];
 
+    /// <summary>Lives that have shown a failure, confirmed or not. The next night repeats them.</summary>
+    public ImmutableArray<string> FailedLives { get; init; } = [];
+
     /// <summary>The folder that the report was read from or written to.</summary>
     [JsonIgnore]
     public string? Folder { get; init; }
@@ -192,6 +195,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         Notes = Notes.AddRange(other.Notes),
         ErrorShares = ErrorShares.AddRange(other.ErrorShares),
         ExpiredExamples = ExpiredExamples.AddRange(other.ExpiredExamples),
+        FailedLives = FailedLives.AddRange(other.FailedLives),
         ShownExamples = ShownExamples.AddRange(other.ShownExamples),
         HasUnconfirmed = HasUnconfirmed || other.HasUnconfirmed,
         HasOpenHarm = HasOpenHarm || other.HasOpenHarm,

@@ -19,6 +19,7 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
     private readonly OrderedDictionary<string, LifeRecord> _records = new(StringComparer.Ordinal);
     private readonly List<LifeTrial> _examples = [];
     private readonly ImmutableArray<KnownIssue> _proved = [.. bugs.Gone];
+    private readonly IReadOnlyList<KnownIssue> _listed = bugs.Open;
     private readonly LifeMemory _memory = new();
     private readonly Lock _lock = new();
 
@@ -75,6 +76,10 @@ internal sealed class LifeFindings(LifeBugs bugs, ImmutableArray<ApprovalLine> a
         lock (_lock)
             Bugs = Bugs with { Open = [.. Bugs.Open.Where(issue => issue.Id != id)] };
     }
+
+    /// <summary>Returns the bug that would have excused a violation, had it not been withdrawn.</summary>
+    public KnownIssue? FindWithdrawn(LifeChange change) =>
+        LifeBugs.Find(_listed.Except(Bugs.Open), change.Life, change.Now);
 
     /// <summary>Checks whether a replay of a bug's shortest life may still prove that it is fixed.</summary>
     public bool MayProveFix(KnownIssue issue, Life life)

@@ -13,6 +13,9 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
     /// <summary>The result is unknown if more than one in this many steps could not be compared.</summary>
     private const int MaxUncomparedShare = 4;
 
+    /// <summary>One defect can fail hundreds of lives, more than the next night could repeat.</summary>
+    private const int MaxFailedLives = 50;
+
     /// <summary>Writes the disks and logs of a finding, and returns the name of their folder; null for none.</summary>
     public Func<LifeTrial, string?> KeepFiles { get; init; } = _ => null;
 
@@ -42,9 +45,12 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
         var first = FirstDifference.Describe(
             steps.Zip(shown.Life.ListPrefixes(), (trial, life) => trial ?? findings.FindTrial(life)));
         var described = ChangeText.Describe(shown);
+        var like = findings.FindWithdrawn(change)?.Id is { } id
+            ? $"It is like {id}, which is unconfirmed on this build: try repro {id}."
+            : null;
         return described with
         {
-            Evidence = first is null ? described.Evidence : [first, .. described.Evidence],
+            Evidence = [.. new[] { like, first }.OfType<string>(), .. described.Evidence],
             Approval = change.Direction == Direction.Broken ? null : $"{change.Line}",
             Frames = steps.Contains(null) ? [] : [.. steps.Select(trial => Draw(trial!))],
             EvidenceFolder = KeepFiles(shown.Trial),
@@ -70,6 +76,8 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
             : [$"{skipped} of {steps.Count} steps, in which only invariants were checked after a difference"];
         var isBlind = summary.Doubts.IsEmpty && skipped * MaxUncomparedShare > steps.Count;
         var expired = approvals.Where(line => findings.IsShown(line) == false);
+        var failed = all.Where(Fails).GroupBy(one => one.Change.Entry, one => $"{one.Change.Life}")
+            .SelectMany(same => same.Index()).OrderBy(one => one.Index).Select(one => one.Item);
         return summary with
         {
             Differences = [.. broken, .. entries, .. fixes],
@@ -84,6 +92,7 @@ internal sealed class LifeReport(LifeFindings findings, TwinReport empty, Immuta
             NotCompared = [.. summary.NotCompared, .. Label([.. uncompared, .. ListLeftOut(steps, all)])],
             Notes = [.. summary.Notes, .. Label(ListNotes(all))],
             ExpiredExamples = [.. expired.Select(line => line.Key)],
+            FailedLives = [.. failed.Distinct(StringComparer.Ordinal).Take(MaxFailedLives)],
         };
     }
 

@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Scheduling;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
@@ -20,6 +21,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 {
+    /// <summary>The part of a night that its lives may take. The rest is for confirming what they have found.</summary>
+    private const double LivesShare = 0.85;
+
     /// <summary>How long <c>--fail-fast</c> waits for a proven life to be shrunk and drawn.</summary>
     private static readonly TimeSpan DrawingLimit = TimeSpan.FromSeconds(10);
 
@@ -108,7 +112,13 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
             var stored = request.Base is not null && order.Against is { } against
                 ? CacheFile.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, context.Stop))
                 : null;
-            var asked = request with { Node = context.CountPointsOf(request.Node), BaseFolder = stored };
+            var asked = request with
+            {
+                Node = context.CountPointsOf(request.Node),
+                BaseFolder = stored,
+                LivesLimit = request.SendsAll && context.Queue.HasDeadline ? context.TimeLeft * LivesShare : null,
+                FailedLives = [.. (order.Baseline?.Open.Lives ?? []).Select(Life.TryParse).OfType<Life>()],
+            };
             session = new(asked with { Proven = Record }, folder, context.Queue, context.Output)
             {
                 Details = context.Details,

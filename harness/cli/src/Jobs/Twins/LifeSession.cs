@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Features;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Journals;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Harness.Runs;
@@ -59,19 +60,23 @@ internal static class LifeSession
         };
         var (bugs, approvals) = (ListBugs(request), request.Approved?.Lines ?? []);
         using var log = new LifeLog(session.Folder, empty, bugs, approvals);
+        var cases = request.SendsAll ? LawfulLives.ListLong(bugs.Open, empty.Seed) : LawfulLives.ListShort(bugs.Open);
+        cases.AddRange(GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly));
+
+        // Each night gets to other cases. Those of features stay first, since each feature must succeed.
+        if (request.LivesLimit is not null)
+            new SeededRandom(empty.Seed).Shuffle(cases);
         var comparison = new LifeComparison(lanes, bugs, queue.Time)
         {
             Budget = session.Fit(request.LivesDuration),
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             MayOverrun = request.LivesMayOverrun,
             Features = features,
-            Guards =
-            [
-                .. request.SendsAll ? LawfulLives.ListLong(bugs.Open, empty.Seed) : LawfulLives.ListShort(bugs.Open),
-                .. features.Cases, .. GuardTable.Cases.Where(one => request.SendsAll || !one.IsNightly),
-            ],
+            Guards = [.. features.Cases, .. cases],
             Endings = new(asksAll: request.SendsAll),
             GuardTime = request.GuardTime,
+            Limit = request.LivesLimit,
+            Failed = request.FailedLives,
             Log = log,
             Approvals = approvals,
             MayExcuse = session.MayExcuseAsync,

@@ -26,6 +26,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The usual time of the required lives on two cores: with processes, and in containers.</summary>
     public static readonly TimeSpan UsualLives = TimeSpan.FromMinutes(7), ContainerLives = TimeSpan.FromMinutes(9);
 
+    /// <summary>The usual time of all of a nightly's lives.</summary>
+    private static readonly TimeSpan NightlyLives = TimeSpan.FromMinutes(32);
+
     /// <summary>The build to compare with; null to compare the node with itself without encryption.</summary>
     public RunSubject? Base { get; init; } = Base is null ? null : Base with { IsBase = true };
 
@@ -99,6 +102,12 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// </summary>
     public TimeSpan? GuardTime => Node.Driver == RunSubject.DockerDriver ? TimeSpan.FromMinutes(3) : null;
 
+    /// <inheritdoc cref="LifeComparison.Limit"/>
+    public TimeSpan? LivesLimit { get; init; }
+
+    /// <inheritdoc cref="LifeComparison.Failed"/>
+    public IReadOnlyList<Life> FailedLives { get; init; } = [];
+
     /// <summary>
     /// Whether other work may run beside the comparison. A short one would cover less, and containers keep a Docker
     /// Engine busy.
@@ -110,9 +119,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     public TimeSpan ExtraTime => SendsAll ? NightlyTime : TimeSpan.Zero;
 
     /// <summary>The usual time of the lives alone. The required ones may take longer than their budget.</summary>
-    public TimeSpan ExpectedLivesDuration => LivesMayOverrun && LivesDuration > TimeSpan.Zero
-        ? new[] { LivesDuration, GuardTime is null ? UsualLives : ContainerLives }.Max()
-        : LivesDuration;
+    public TimeSpan ExpectedLivesDuration => !LivesMayOverrun || LivesDuration == TimeSpan.Zero ? LivesDuration
+        : GuardTime is null && LivesLimit is { } limit ? new[] { limit, NightlyLives }.Min()
+        : new[] { LivesDuration, GuardTime is null ? UsualLives : ContainerLives }.Max();
 
     public TimeSpan ExpectedRequestsDuration =>
         Scope == ComparisonScope.Lives ? TimeSpan.Zero : EndsAtMinimum ? Duration / 6 : Duration + ExtraTime;

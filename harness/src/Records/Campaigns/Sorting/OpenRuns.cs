@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 
@@ -12,6 +13,9 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Sorting;
 internal sealed record OpenRuns(ImmutableArray<CampaignRun> Runs, ulong? Seed = null)
 {
     public static OpenRuns None { get; } = new([], Seed: null);
+
+    /// <summary>The lives that have failed. The seed alone may not reach them again in time.</summary>
+    public ImmutableArray<string> Lives { get; init; } = [];
 
     /// <summary>Keeps a run for each such cause, and what this night has not settled of earlier ones.</summary>
     public static OpenRuns Of(CampaignResult result)
@@ -29,12 +33,21 @@ internal sealed record OpenRuns(ImmutableArray<CampaignRun> Runs, ulong? Seed = 
         var unsettled = before.Runs.Concat(result.Campaign.Runs.Where(run => run.IsOpen))
             .ExceptBy(settled, run => run.Id, StringComparer.Ordinal);
         var failed = new[] { result.Find<LivesResult>()?.Stored, result.Find<AnswersResult>() }
-            .FirstOrDefault(stage => stage is { Twins.Verdict: not Verdict.Valid });
-        return new(
-            [.. own.UnionBy(unsettled, run => run.Id, StringComparer.Ordinal)],
-            result.Verdict == Verdict.Valid ? null : before.Seed ?? failed?.Twins.Seed);
+            .Select(stage => stage?.Twins).OfType<TwinReport>().Where(one => one.Verdict != Verdict.Valid).ToList();
+
+        // A night that was killed has stored only its proven failures.
+        var lives = failed.SelectMany(one => one.Differences.Select(proven => proven.Life).Concat(one.FailedLives));
+        var open = new OpenRuns([.. own.UnionBy(unsettled, run => run.Id, StringComparer.Ordinal)]);
+        return result.Verdict == Verdict.Valid ? open : open with
+        {
+            Seed = before.Seed ?? failed.FirstOrDefault()?.Seed,
+            Lives = [.. lives.OfType<string>().Union(before.Lives, StringComparer.Ordinal)],
+        };
     }
 
     public OpenRuns Add(OpenRuns more) =>
-        new([.. Runs.UnionBy(more.Runs, run => run.Id).Select(run => run with { IsOpen = true })], Seed ?? more.Seed);
+        new([.. Runs.UnionBy(more.Runs, run => run.Id).Select(run => run with { IsOpen = true })], Seed ?? more.Seed)
+        {
+            Lives = [.. Lives.Union(more.Lives, StringComparer.Ordinal)],
+        };
 }

@@ -244,19 +244,23 @@ internal sealed class CauseSortingTests : IDisposable
     }
 
     [Test]
-    public void The_seed_of_failed_lives_is_kept_until_a_night_passes()
+    public void Failed_lives_and_their_seed_are_kept_until_a_night_passes()
     {
         var run = CampaignSample.Outcome(CampaignSample.Run("a"), Verdict.Valid);
         var passed = new CampaignResult(new("nightly", IsComplete: false, [run.Run]), [run]);
         var lives = new TwinReport("base", "candidate", Seed: 77)
         {
-            Differences = [new("lives: a nonce is used twice", [], "", "", "") { Direction = Direction.Broken }],
+            Differences = [new("lives: lost", [], "", "", "") { Direction = Direction.Broken, Life = "lone, write" }],
+            FailedLives = ["pair, join"],
         };
         var open = OpenRuns.Of(passed with { Stages = [new LivesResult(new(lives))] });
         var next = JournalSample.Decide(JournalSample.Pass(new JournalRecord.Carried(open)));
+        var (kept, cleared) = (OpenRuns.Of(next with { Incomplete = ["it was interrupted"] }), OpenRuns.Of(next));
 
-        Assert.That(OpenRuns.Of(next with { Incomplete = ["it was interrupted"] }).Seed, Is.EqualTo(77));
-        Assert.That(OpenRuns.Of(next).Seed, Is.Null);
+        Assert.That(kept.Seed, Is.EqualTo(77));
+        Assert.That(kept.Lives, Is.EqualTo(["lone, write", "pair, join"]));
+        Assert.That(cleared.Seed, Is.Null);
+        Assert.That(cleared.Lives, Is.Empty);
     }
 
     private static CauseClass Sort(Cause[] sightings, ComparedCause[] trials)
