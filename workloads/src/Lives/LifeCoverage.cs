@@ -99,7 +99,7 @@ internal sealed class LifeCoverage(IReadOnlyList<GuardCase> guards, FeatureLives
         var whyLeft = IsSlow
             ? "which are too slow in containers, among them all windows and the lawful operations on a cluster: "
                 + "compare binaries to run all"
-            : "for lack of time: each night draws others, and a larger --budget runs more";
+            : TwinReport.LateCases;
         string?[] left =
         [
             Tier < Tiers.Length ? $"the search of {Tiers[Tier]} is left unfinished, {why}" : null,

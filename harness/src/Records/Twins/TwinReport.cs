@@ -26,6 +26,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
     public const string OldBug = "old bug, newly seen";
 
+    /// <summary>Marks the line of <see cref="NotCompared"/> that counts the cases which a night left out.</summary>
+    public const string LateCases = "for lack of time: each night draws others, and a larger --budget runs more";
+
     private const string ReproPrefix = "twins-repro-";
     private const int MaxExamples = 8;
 

@@ -25,7 +25,10 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             Clause = Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : text,
             Harm = Twins.FindHarm(),
             Summary = Twins.Verdict == Verdict.Valid ? $"{names.Title}: {text}." : null,
-            Figures = Twins.Measurements.Select(one => one.Describe()),
+            Figures = Twins.Measurements.Select(one => one.Describe()).Concat(
+                from line in Twins.NotCompared
+                where line.EndsWith(TwinReport.LateCases, StringComparison.Ordinal)
+                select $"Not run in the {line}."),
             Problems = Twins.Verdict == Verdict.Unknown
                 ? [ReportItem.Problem(Verdict.Unknown, text) with { Evidence = [.. doubts.Skip(1)] }]
                 : items[true].Select(item => item with { Next = Advise(item) }).Concat(

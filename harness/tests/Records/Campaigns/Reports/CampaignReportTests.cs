@@ -113,6 +113,22 @@ internal sealed class CampaignReportTests
         Assert.That(CampaignPage.Format(result), Does.Match("Routine log lines.*Shutting down"));
     }
 
+    [Test]
+    public void The_screen_of_a_night_counts_the_guard_cases_that_it_left_out()
+    {
+        var run = CampaignSample.Outcome(CampaignSample.Run("a"), Verdict.Valid);
+        var passed = new CampaignResult(new("nightly", IsComplete: false, [run.Run]), [run]);
+        var lives = new TwinReport("base", "candidate", Seed: 1)
+        {
+            Protocols = [new("lives", 200, 200, 50, [])],
+            NotCompared = [$"lives: 431 guard cases, {TwinReport.LateCases}", "lives: the build lacks rewrite"],
+        };
+
+        var screen = CampaignConclusion.Of(passed with { Stages = [new LivesResult(new(lives))] }, "folder");
+
+        Assert.That(screen, Does.Contain("Not run in the lives: 431 guard cases").And.Not.Contain("lacks rewrite"));
+    }
+
     [TestCase(Verdict.Valid, ExpectedResult = null)]
     [TestCase(Verdict.Invalid, ExpectedResult = "elastickv-jepsen explain store/reset")]
     [TestCase(Verdict.Unknown, ExpectedResult = "elastickv-jepsen scenario reset --seed 7")]
