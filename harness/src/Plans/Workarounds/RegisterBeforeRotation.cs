@@ -62,5 +62,11 @@ internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.Regi
             if (!isRefused)
                 throw;
         }
+        catch (OperationCanceledException)
+        {
+            // A run that is cut short is still audited, and its registry may have rows under this key.
+            Record(used with { Failure = "it was cut short" });
+            throw;
+        }
     }
 }

@@ -124,6 +124,20 @@ internal sealed class WorkaroundTests
     }
 
     [Test]
+    public async Task Registrations_that_are_cut_short_name_their_key_for_the_audit()
+    {
+        var call = _workarounds.AddTo(RolloutCalls.Create(_cluster, _control)[RolloutAction.RotateStorage]);
+        var state = await _control.GetSidecarStateAsync(_node, Limit, default);
+        _control.EndlessTrouble = new OperationCanceledException();
+
+        await Assert.ThatAsync(
+            () => call.PrepareAsync(_cluster.Nodes[0], state, Limit, default),
+            Throws.InstanceOf<OperationCanceledException>());
+
+        Assert.That(Uses.SelectMany(used => used.Keys), Is.EqualTo([3u]));
+    }
+
+    [Test]
     public async Task A_write_before_the_leader_is_cut_off_holds_until_a_node_starts([Values] bool starts)
     {
         var cut = PlanSample.Begin("f1", new FakeDelay(), "n1");
